@@ -14,6 +14,13 @@ fn raft_has_floors() {
 }
 
 #[test]
+fn the_simulator_has_floors() {
+    let source = Source::read("sim/src/lib.rs");
+    assert_none(source.upward_uses(""));
+    assert_none(source.circles());
+}
+
+#[test]
 fn the_map_shows_the_floors_of_raft() {
     let map = read(&repository().join("ARCHITECTURE.md"));
     let row = |(module, about): &(String, String)| format!("| `{module}` | {about} |");

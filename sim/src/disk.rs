@@ -12,8 +12,9 @@ mod file;
 #[cfg(test)]
 mod tests;
 
-use crate::faults::{Kind, Tally};
+use crate::kind::Kind;
 use crate::power::{Edge, End, Fuse, Pass, Power};
+use crate::tally::Tally;
 use file::FileState;
 use futures::future::BoxFuture;
 use rand_chacha::ChaCha8Rng;
@@ -24,14 +25,8 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 use vestibule_raft::seams::{Disk, DiskFile};
 
-/// Bytes that reach the platter together or not at all.
-const SECTOR_LEN: usize = 512;
-
 /// Bytes of the stamp at the start of a segment.
 const SEGMENT_STAMP_LEN: usize = 56;
-/// The offset of the first frame in a segment, and the magic number that each frame starts with.
-const FRAMES_START: usize = 4096;
-const FRAME_MAGIC: [u8; 4] = 0x4c57_5356_u32.to_le_bytes();
 /// The offset of a frame's number in the frame. The offsets, one in each slot of the manifest, of the number below
 /// which all frames are synced.
 const FRAME_NUMBER_AT: usize = 16;

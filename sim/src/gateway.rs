@@ -1,9 +1,11 @@
 //! A simulated gateway machine. It runs the real gateway, which serves HTTP. Beside it run buyers who use the cluster's
 //! client directly, so they can also send commands that no HTTP client can.
 
+pub use crate::names::gateway_name;
+
 use crate::clock::SimClock;
 use crate::dice::Dice;
-use crate::host::address;
+use crate::names::address;
 use crate::net::SimConnector;
 use crate::options::Options;
 use crate::trace::Trace;
@@ -16,11 +18,6 @@ use std::sync::Arc;
 use tokio::sync::Notify;
 use vestibule_cluster::{Cluster, GrpcCluster};
 use vestibule_engine::UserId;
-
-/// The name of a gateway's machine.
-pub fn gateway_name(number: usize) -> String {
-    format!("gateway-{number}")
-}
 
 /// A machine. It outlives the process that runs on it.
 pub struct Gateway {

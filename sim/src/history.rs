@@ -6,7 +6,8 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 use vestibule_cluster::{Consistency, Position};
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId, Reply, RequestId, ShardAnswer, ShardCommand, ShardQuery,
+    DirectoryAnswer, DirectoryCommand, DirectoryQuery, EventRecord, GroupId, Reply, RequestId, Sequence, ShardAnswer,
+    ShardCommand, ShardQuery,
 };
 
 /// A command or a query.
@@ -83,6 +84,17 @@ pub enum Happening {
         /// When, in simulated time.
         at: Duration,
     },
+}
+
+/// An event that a sink was sent.
+#[derive(Debug, Clone)]
+pub struct Sent {
+    /// The group that sent it.
+    pub group: GroupId,
+    /// The number that had to come next.
+    pub next: Sequence,
+    /// The event that came.
+    pub record: EventRecord,
 }
 
 /// The history of a run. Clones share it.

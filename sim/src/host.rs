@@ -1,15 +1,19 @@
 //! A simulated machine with a node on it: what survives a crash of the node, and how the node is run.
 
+pub use crate::names::{address, host_name};
+
 use crate::clock::SimClock;
 use crate::dice::Dice;
 use crate::disk::SimDisk;
-use crate::faults::{Kind, Tally};
+use crate::kind::Kind;
 use crate::memory::SimMemory;
+use crate::names::PORT;
 use crate::net::{self, Certificate, SimConnector};
 use crate::options::Options;
 use crate::power::Power;
 use crate::spawner::TaskSpawner;
 use crate::store::SimStore;
+use crate::tally::Tally;
 use crate::trace::Trace;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -22,20 +26,8 @@ use vestibule_raft::node::{Node, NodeConfig, NodeSeams, StartError, Timing, Vers
 use vestibule_raft::types::NodeId;
 use vestibule_raft::wal::{OpenError, Owner, Wal, WalConfig};
 
-/// The port that nodes listen on.
-const PORT: u16 = 7101;
 /// The cluster's name, and its id in files.
 const CLUSTER: (&str, u64) = ("sim", 0x51);
-
-/// The name of a node's machine.
-pub fn host_name(node: NodeId) -> String {
-    format!("node-{node}")
-}
-
-/// Where a node is reached.
-pub fn address(node: NodeId) -> String {
-    format!("{}:{PORT}", host_name(node))
-}
 
 /// Whether a machine's node belongs to the cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,6 +1,7 @@
 //! The memory of a simulated machine.
 
-use crate::faults::{Kind, Tally};
+use crate::kind::Kind;
+use crate::tally::Tally;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use vestibule_raft::seams::{MemoryMeter, MemoryUse};

@@ -1,7 +1,8 @@
 //! The simulated network under the real transport: turmoil's sockets behind the node's seams.
 
 use crate::clock::SimClock;
-use crate::faults::{Kind, Tally};
+use crate::kind::Kind;
+use crate::tally::Tally;
 use crate::trace::Trace;
 use futures::Stream;
 use hyper_util::rt::TokioIo;

@@ -4,9 +4,10 @@
 
 use crate::clock::SimIds;
 use crate::dice::Dice;
-use crate::faults::{Kind, Tally};
-use crate::host::address;
+use crate::kind::Kind;
+use crate::names::address;
 use crate::net::SimConnector;
+use crate::tally::Tally;
 use crate::trace::Trace;
 use futures::future::join_all;
 use std::cell::{Cell, RefCell};

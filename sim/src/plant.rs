@@ -7,13 +7,15 @@ mod tests;
 pub use effects::{Effect, FAR_CLOCK};
 
 use crate::dice::Dice;
-use crate::faults::{Kind, Tally};
-use crate::gateway::{Gateway, gateway_name};
-use crate::host::{Ended, Machine, Standing, address, host_name};
+use crate::gateway::Gateway;
+use crate::host::{Ended, Machine, Standing};
+use crate::kind::Kind;
+use crate::names::{address, gateway_name, host_name};
 use crate::operator::{OPERATOR, Operator};
 use crate::options::Options;
 use crate::power::{Edge, End};
 use crate::scan;
+use crate::tally::Tally;
 use crate::trace::{self, Trace};
 use crate::web;
 use crate::workload::Shop;

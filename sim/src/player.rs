@@ -5,15 +5,27 @@
 //! The checkers of what the sale promises read the result. `replay`, `agreement` and `chains` check that every replica
 //! did the same.
 
-use crate::checkers::AppliedEntry;
 use crate::history::Ask;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::model::{DirectoryModel, Model, ShardModel};
 use vestibule_engine::{
     Directory, Envelope, EventRecord, GroupId, Refusal, Reply, RequestId, Shard, StateMachine, Timestamp, codec,
 };
-use vestibule_raft::types::Batch;
+use vestibule_raft::types::{Batch, NodeId};
 use vestibule_raft::wal::{EntryBody, LogPosition};
+
+/// An entry that a node was first seen to have applied.
+#[derive(Debug, Clone)]
+pub struct AppliedEntry {
+    /// Which node.
+    pub node: NodeId,
+    /// The group.
+    pub group: GroupId,
+    /// Its position in the log.
+    pub position: LogPosition,
+    /// Its content.
+    pub body: EntryBody,
+}
 
 /// What one command did.
 #[derive(Debug, Clone)]

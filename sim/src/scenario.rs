@@ -7,11 +7,12 @@
 //! To add one, give a seed for everything that it leaves open, its options, and the fault of each second. [`Demands`]
 //! says what has to hold beside the invariants. `tests/seeds.rs` plays all.
 
-use crate::checkers::line::Moment;
-use crate::faults::{Kind, Mix};
+use crate::kind::Kind;
+use crate::moment::Moment;
+use crate::options::market::Opening;
+use crate::options::mix::Mix;
 use crate::options::{Demands, Options};
 use crate::power::Edge;
-use crate::workload::Opening;
 use std::time::Duration;
 use vestibule_engine::{Admission, Method, Millis};
 use vestibule_raft::types::NodeId;

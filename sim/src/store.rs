@@ -4,8 +4,9 @@
 //! each whole. A store that has hit a full disk keeps failing until it is replaced by a new one. A failed flush
 //! silently loses the last part of its writes. Reads can fail too, and operations can be slow.
 
-use crate::faults::{Kind, Tally};
+use crate::kind::Kind;
 use crate::power::{Edge, End, Fuse, Pass, Power};
+use crate::tally::Tally;
 use futures::future::BoxFuture;
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{RngCore, SeedableRng};

@@ -5,7 +5,7 @@
 use crate::checkers::Look;
 use crate::dice::Dice;
 use crate::history::Ask;
-use crate::host::host_name;
+use crate::names::host_name;
 use crate::options::Upgrade;
 use crate::plant::Plant;
 use crate::player::Told;

@@ -5,20 +5,21 @@
 //!       every step of the simulation: machines run, checkers look
 //! ```
 
-use crate::checkers::line::Moment;
 use crate::checkers::replica::Running;
 use crate::checkers::{self, AppliedEntry, Look, NodeLook, Panel, StateDigest, Violation};
 use crate::dice::Dice;
-use crate::faults::{Faults, Kind};
+use crate::faults::Faults;
 use crate::history::{Answer, Ask, Happening, History};
 use crate::host::Standing;
+use crate::kind::Kind;
+use crate::moment::Moment;
 use crate::options::Options;
 use crate::plant::Plant;
 use crate::power::Edge;
 use crate::scan;
 use crate::trace::{Trace, hexadecimal};
 use crate::upgrade::Upgrades;
-use crate::web::visits::{self, Deed, Offence, Said, Visit};
+use crate::visits::{self, Deed, Offence, Said, Visit};
 use crate::web::webhooks::Webhooks;
 use crate::workload::{Shop, Stage};
 use futures::FutureExt;

@@ -4,7 +4,7 @@
 use super::outages::Move;
 use super::{Checker, Look};
 use crate::history::{Ask, Happening};
-use crate::web::visits::{Deed, Event, Said};
+use crate::visits::{Deed, Event, Said};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use vestibule_engine::{Method, Millis, ShardCommand, ShowtimeId, TicketNumber, Timestamp, UserId};
@@ -111,7 +111,7 @@ impl Checker for Admitted {
 mod tests {
     use super::super::stage::visited;
     use super::*;
-    use crate::web::visits::HoldSeen;
+    use crate::visits::HoldSeen;
     use vestibule_engine::{GroupId, HoldId, SeatId, TicketId, TicketNumber};
 
     const SHOWTIME: ShowtimeId = ShowtimeId::new(GroupId(1), 1);

@@ -171,7 +171,8 @@ mod tests {
         checker.finish(&look).expect("as it was");
         let mut events: Vec<_> = look.played.iter().flat_map(|played| played.events().cloned()).collect();
         events[1].at.0 += 1;
-        let puppet = |events| -> Rc<dyn super::super::Replica> { Rc::new(Puppet { events, ..Puppet::default() }) };
+        let puppet =
+            |events| -> Rc<dyn super::super::replica::Replica> { Rc::new(Puppet { events, ..Puppet::default() }) };
         look.replicas.insert((2, stage.group()), puppet(events.clone()));
         Chains::default().observe(&look).expect_err("event 2 is of another time");
         events.truncate(1);

@@ -2,7 +2,7 @@
 //! unknown id or seat, and no refusal of a legitimate request.
 
 use super::{Checker, Look};
-use crate::web::visits::{Deed, Event, Said};
+use crate::visits::{Deed, Event, Said};
 
 /// See the module's documentation.
 pub struct Contract;

@@ -8,7 +8,7 @@
 use super::{Checker, Look};
 use crate::history::Ask;
 use crate::player::Played;
-use crate::web::visits::{Deed, Event as Step, Said};
+use crate::visits::{Deed, Event as Step, Said};
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{

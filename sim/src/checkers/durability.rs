@@ -302,7 +302,8 @@ mod tests {
     const ANN: UserId = UserId(7);
 
     fn ends_with(stage: &Stage, checker: &mut Durability, answer: ShardAnswer) -> Result<(), String> {
-        let puppet: Rc<dyn super::super::Replica> = Rc::new(Puppet { answer: Some(answer), ..Puppet::default() });
+        let puppet: Rc<dyn super::super::replica::Replica> =
+            Rc::new(Puppet { answer: Some(answer), ..Puppet::default() });
         checker.finish(&Look { replicas: [((1, stage.group()), puppet)].into(), ..Look::default() })
     }
 
@@ -400,7 +401,7 @@ mod tests {
         let id = OrganisationId(1);
         checker.directory.push((id.to_string(), DirectoryQuery::Organisation(id)));
         let mut end = |knows| {
-            let puppet: Rc<dyn super::super::Replica> = Rc::new(Puppet { knows, ..Puppet::default() });
+            let puppet: Rc<dyn super::super::replica::Replica> = Rc::new(Puppet { knows, ..Puppet::default() });
             checker.finish(&Look { replicas: [((1, GroupId::DIRECTORY), puppet)].into(), ..Look::default() })
         };
         end(true).expect("it is known");

@@ -3,7 +3,7 @@
 
 use super::{Checker, Look, taken_back};
 use crate::history::Ask;
-use crate::web::visits::{Deed, Event, HoldSeen, OrderSeen, Said};
+use crate::visits::{Deed, Event, HoldSeen, OrderSeen, Said};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_client::{OrderState as Seen, PaymentStatus};
 use vestibule_engine::{

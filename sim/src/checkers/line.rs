@@ -14,8 +14,8 @@ use super::inventory::Inventory;
 use super::outages::{Move, check_end};
 use super::{Checker, Look};
 use crate::history::Ask;
+pub use crate::moment::Moment;
 use crate::player::{Played, Told};
-pub use moments::Moment;
 use room::{Heard, Reports};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{

@@ -133,7 +133,7 @@ mod tests {
             matched: std::collections::BTreeMap::new(),
         };
         let now = NodeLook { life: 1, groups: [(GROUP, view)].into(), last, ..NodeLook::default() };
-        let puppet: Rc<dyn super::super::Replica> = Rc::new(Puppet { log, ..Puppet::default() });
+        let puppet: Rc<dyn super::super::replica::Replica> = Rc::new(Puppet { log, ..Puppet::default() });
         Look { nodes: [(node, now)].into(), replicas: [((node, GROUP), puppet)].into(), ..Look::default() }
     }
 

@@ -4,7 +4,7 @@
 
 use super::{Checker, Look};
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};
-use crate::web::visits::{Deed, Event, Said};
+use crate::visits::{Deed, Event, Said};
 use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_engine::{Event as Fact, UserId};
@@ -111,7 +111,7 @@ impl Checker for OneAnswer {
 mod tests {
     use super::super::stage::{blank_visit, visit_of};
     use super::*;
-    use crate::web::visits::{HoldSeen, Visit};
+    use crate::visits::{HoldSeen, Visit};
     use vestibule_engine::{GroupId, HoldId, SeatId, ShowtimeId, Timestamp};
 
     const SHOWTIME: ShowtimeId = ShowtimeId::new(GroupId(1), 1);

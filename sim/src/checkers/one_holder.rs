@@ -6,7 +6,7 @@
 
 use super::{Checker, Look};
 use crate::history::{Ask, Happening};
-use crate::web::visits::{Deed, Event, HoldSeen, Said};
+use crate::visits::{Deed, Event, HoldSeen, Said};
 use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_client::OrderState;
@@ -160,7 +160,7 @@ impl Checker for OneHolder {
 mod tests {
     use super::super::stage::visited;
     use super::*;
-    use crate::web::visits::OrderSeen;
+    use crate::visits::OrderSeen;
     use vestibule_client::PaymentStatus;
     use vestibule_engine::{GroupId, PaymentId};
 

@@ -3,7 +3,7 @@
 
 use super::{Checker, Look};
 use crate::history::Ask;
-use crate::web::visits::{self, Charged};
+use crate::visits::{self, Charged};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{Event as Fact, GroupId, OrderId, PaymentId, PaymentOutcome, ShardCommand};
 

@@ -4,8 +4,8 @@
 
 use super::{Checker, Look};
 use crate::history::{Ask, Happening};
-use crate::web::provider;
-use crate::web::visits::{self, Charged, Refunded, Said};
+use crate::names::PROVIDER;
+use crate::visits::{self, Charged, Refunded, Said};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_client::PaymentStatus;
 use vestibule_engine::{
@@ -80,7 +80,7 @@ impl Provider {
     }
 
     fn note_call(&mut self, by: &str, request: RequestId, ask: &Ask) {
-        if by == provider::NAME {
+        if by == PROVIDER {
             self.notices.insert(request);
         } else if by.starts_with("buyer-")
             && let Ask::Shard(command) = ask
@@ -189,7 +189,7 @@ impl Checker for Provider {
 mod tests {
     use super::super::stage::{PRICE, Puppet, Stage, joined, visited};
     use super::*;
-    use crate::web::visits::{Deed, OrderSeen};
+    use crate::visits::{Deed, OrderSeen};
     use std::rc::Rc;
     use std::sync::Arc;
     use vestibule_client::OrderState as Seen;
@@ -300,7 +300,7 @@ mod tests {
         let (mut stage, begun) = ordered();
         let taken = charges(&[charged(&stage, 44)]);
         let heard = told(&stage, 44, PaymentStatus::Succeeded);
-        let noticed = by(provider::NAME, stage.pay(1, 44, 2_500));
+        let noticed = by(PROVIDER, stage.pay(1, 44, 2_500));
         let all = [begun, taken, noticed];
         check(&stage, &all).expect("nobody was told");
         let told_too = |more: &[Look]| check(&stage, &[&all[..], more].concat());

@@ -1,7 +1,7 @@
 //! A gateway gets rid of slow clients and of too many clients in time, and serves everybody else afterwards.
 
 use super::{Checker, Look};
-use crate::web::visits::{Event, Said};
+use crate::visits::{Event, Said};
 
 /// See the module's documentation.
 pub struct Served;
@@ -36,7 +36,7 @@ impl Checker for Served {
 mod tests {
     use super::super::stage::visited;
     use super::*;
-    use crate::web::visits::{Deed, Endured, Offence};
+    use crate::visits::{Deed, Endured, Offence};
     use std::time::Duration;
 
     #[test]

@@ -6,7 +6,7 @@
 //! others are compared by the last event that they include.
 
 use super::{Checker, Look};
-use crate::web::visits::{Deed, Event, LineSeen, Said, TicketSeen, Visit};
+use crate::visits::{Deed, Event, LineSeen, Said, TicketSeen, Visit};
 use std::collections::BTreeMap;
 use vestibule_client::TicketState;
 use vestibule_engine::{ShowtimeId, TicketId, UserId};

@@ -3,7 +3,7 @@
 //! shown an older state.
 
 use super::{Checker, Look};
-use crate::web::visits::{Deed, Event, Said, SeatsSeen};
+use crate::visits::{Deed, Event, Said, SeatsSeen};
 use std::collections::BTreeMap;
 use vestibule_client::SeatState;
 use vestibule_engine::{Event as Fact, GroupId, SeatId, Sequence, ShowtimeId};

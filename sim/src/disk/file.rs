@@ -1,9 +1,15 @@
 //! The contents of a simulated file: in the page cache, on the platter, and the writes in between.
 
-use super::{FRAME_MAGIC, FRAMES_START, SECTOR_LEN};
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::RngCore;
 use std::collections::BTreeMap;
+
+/// Bytes that reach the platter together or not at all.
+pub(super) const SECTOR_LEN: usize = 512;
+
+/// The offset of the first frame in a segment, and the magic number that each frame starts with.
+pub(super) const FRAMES_START: usize = 4096;
+pub(super) const FRAME_MAGIC: [u8; 4] = 0x4c57_5356_u32.to_le_bytes();
 
 /// A file as it is read (`cached`) and as a power cut would leave it at worst (`durable`).
 #[derive(Default)]

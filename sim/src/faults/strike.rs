@@ -1,14 +1,16 @@
 //! How each kind of fault begins, and how it ends.
 
 use super::old_copy::OldCopy;
-use super::{Faults, Kind, Rolling, leads_past};
+use super::{Faults, Rolling};
 use crate::disk::{Op, STALL};
-use crate::gateway::gateway_name;
-use crate::host::{Machine, Standing, host_name};
+use crate::host::{Machine, Standing};
+use crate::kind::Kind;
 use crate::memory::SHORT_PERCENT;
+use crate::names::{gateway_name, host_name};
+use crate::options::mix::leads_past;
 use crate::plant::{Effect, FAR_CLOCK, Plant};
 use crate::power::{EDGES, End, Fuse};
-use crate::web::visits::Offence;
+use crate::visits::Offence;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 use std::time::Duration;
@@ -22,6 +24,10 @@ const OVERDUE: Duration = Duration::from_secs(40);
 
 /// How far the clock of a gateway may be off. Two of them can differ by twice as much, and tokens allow a minute.
 const GATEWAY_CLOCK_MS: RangeInclusive<u64> = 2_000..=20_000;
+
+/// How long after it was made a copy of disks is put back, in milliseconds. By then the other nodes have stored that this
+/// node's data was newer.
+const OLD_COPY_AGE: RangeInclusive<u64> = 2_500..=6_000;
 
 /// How a fault ends.
 #[derive(Debug, Clone)]
@@ -494,3 +500,43 @@ fn leaders(nodes: &[NodeId], plant: &Plant) -> Vec<NodeId> {
 
 /// The least number of nodes in a cluster: as many as a group has replicas.
 const NODES_MIN: usize = 3;
+
+impl Faults {
+    /// Makes a copy of a node's disks while it runs, to be put back later. Returns whether there was anything to copy.
+    fn copy_disks(&mut self, node: NodeId, plant: &Plant) -> bool {
+        let machine = &plant.machines[&node];
+        let Some(running) = machine.node().filter(|_| self.may_go_back(node, plant)) else { return false };
+        let (files, rows) = (machine.disk.durable_files(), machine.store.durable_rows());
+        let copy = OldCopy { node, frames: running.frames(), files, rows };
+        self.later(OLD_COPY_AGE, Heal::PutBack(Rc::new(copy)), plant);
+        true
+    }
+
+    fn may_go_back(&self, node: NodeId, plant: &Plant) -> bool {
+        let is_registered = plant.directory().0.contains_key(&node);
+        let is_here_to_stay = is_registered && !plant.operator.moves(node);
+        self.has_spare(Kind::OldCopy, plant) && is_here_to_stay && plant.may_lose_storage(node)
+    }
+
+    /// Puts a copy back, once every other node knows that this node's data was newer.
+    pub(super) fn put_back(&mut self, copy: Rc<OldCopy>, plant: &mut Plant) {
+        let machine = plant.machines[&copy.node].clone();
+        let knows = |node: &NodeId| {
+            let known = plant.machines[node].node().and_then(|other| other.frames_known_of(copy.node));
+            known.is_some_and(|known| known > copy.frames)
+        };
+        let all_know = plant.members().iter().filter(|node| **node != copy.node).all(knows);
+        if machine.standing.get() != Standing::Member {
+            return;
+        }
+        if !all_know || !self.may_go_back(copy.node, plant) {
+            return self.later(OLD_COPY_AGE, Heal::PutBack(copy), plant);
+        }
+        self.note(Kind::OldCopy, &format!("{copy:?} is back"));
+        plant.kill(copy.node);
+        machine.disk.put_back(copy.files.clone());
+        machine.store.put_back(copy.rows.clone());
+        machine.standing.set(Standing::Lost);
+        plant.boot(copy.node);
+    }
+}

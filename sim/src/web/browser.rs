@@ -1,12 +1,12 @@
 //! The real HTTP client, which notes its requests and their answers.
 
-use super::Web;
 use super::net::{HttpConnector, PORT};
-use super::visits::{Deed, HoldSeen, LineSeen, OrderSeen, Said, SeatsSeen, TicketSeen, Visit};
 use crate::dice::Dice;
-use crate::gateway::gateway_name;
+use crate::names::gateway_name;
 use crate::options::Options;
 use crate::trace::Trace;
+use crate::visits::{Deed, HoldSeen, LineSeen, OrderSeen, Said, SeatsSeen, TicketSeen, Visit};
+use crate::web_state::Web;
 use crate::workload::{House, Shop};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;

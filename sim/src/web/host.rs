@@ -4,7 +4,7 @@
 use super::browser::Browser;
 use super::{inspector, offender, promoter, provider, visitor};
 use crate::dice::Dice;
-use crate::host::address;
+use crate::names::address;
 use crate::net::SimConnector;
 use crate::options::Options;
 use crate::trace::Trace;

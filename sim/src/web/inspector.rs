@@ -1,7 +1,7 @@
 //! Checks, once nothing happens any more, that every gateway shows the last event of every showtime.
 
 use super::browser::{Browser, Way};
-use super::visits::Said;
+use crate::visits::Said;
 use crate::workload::{Shop, Stage};
 use std::time::Duration;
 

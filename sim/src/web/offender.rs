@@ -1,14 +1,14 @@
 //! Clients that harm a gateway: slow ones, ones that never read, and too many at once. The gateway has to get rid of
 //! them in time, turn away what it has no room for, and then serve others as usual.
 
-use super::Web;
 use super::net::{PORT, connect};
-use super::visits::{Deed, Endured, Offence, Said, Visit};
 use crate::dice::Dice;
-use crate::gateway::gateway_name;
+use crate::names::gateway_name;
 use crate::net::Connection;
 use crate::options::Options;
 use crate::trace::Trace;
+use crate::visits::{Deed, Endured, Offence, Said, Visit};
+use crate::web_state::Web;
 use crate::workload::{House, Shop, Stage};
 use std::io;
 use std::sync::Arc;

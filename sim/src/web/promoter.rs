@@ -1,9 +1,10 @@
 //! The organiser over HTTP: changes the sale, pauses the line, blocks seats, refunds orders.
 
 use super::browser::{Browser, Way};
-use super::visits::{Deed, Said};
 use crate::options::Options;
-use crate::workload::{Shop, Stage, pace};
+use crate::options::market::pace;
+use crate::visits::{Deed, Said};
+use crate::workload::{Shop, Stage};
 use std::time::Duration;
 use vestibule_client::{AdmissionSettings, Client, Error, Money, QueueOrder, RefundPart, Sale, Token};
 use vestibule_engine::{Method, SeatId, ShowtimeId};

@@ -8,167 +8,21 @@
 //!   gateway ──charge──▶ SimProvider ──▶ Books ──▶ notify ──RecordPayment──▶ cluster
 //! ```
 
-use super::visits::{Charged, Refunded, Visits};
+pub use crate::names::PROVIDER as NAME;
+pub use crate::options::web::ProviderOptions;
+
 use crate::dice::Dice;
 use crate::trace::Trace;
+use crate::visits::{Charged, Refunded};
 use crate::workload::{Client, Shop, Stage};
 use futures::future::BoxFuture;
-use std::collections::{BTreeMap, BTreeSet};
-use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 use vestibule_engine::{OrderId, PaymentId, PaymentOutcome, RecordPayment, ShardCommand};
 use vestibule_gateway::{Charge, ChargeError, PaymentProvider, Refund, RefundError, Sandbox};
 
-/// The name under which it sends notices.
-pub const NAME: &str = "provider";
-
 /// The most milliseconds that a charge takes each way when it is not slow.
 const USUAL_MAX: u64 = 50;
-
-/// How reliable the provider is.
-#[derive(Debug, Clone, Default)]
-pub struct ProviderOptions {
-    /// How many charges in a hundred it decides without giving an answer.
-    pub lost: u64,
-    /// How many in a hundred it loses before it decides them.
-    pub missed: u64,
-    /// How many in a hundred are slow.
-    pub slow: u64,
-    /// The most milliseconds that a slow one takes each way. May be more than gateways and clients wait.
-    pub slow_max: u64,
-    /// The most milliseconds from a charge to its notice.
-    pub notice_max: u64,
-    /// How many notices in a hundred it sends again.
-    pub again: u64,
-    /// Of how many orders in a hundred the first refund fails.
-    pub bounced: u64,
-}
-
-impl ProviderOptions {
-    /// Draws them, far worse than for any real provider, since a run has only a few charges.
-    pub fn draw(dice: &mut Dice) -> Self {
-        Self {
-            lost: *dice.pick(&[10, 30, 60]),
-            missed: *dice.pick(&[5, 20]),
-            slow: *dice.pick(&[10, 40]),
-            slow_max: *dice.pick(&[500, 2_000, 12_000]),
-            notice_max: *dice.pick(&[200, 3_000, 12_000]),
-            again: *dice.pick(&[5, 30]),
-            bounced: *dice.pick(&[10, 40]),
-        }
-    }
-}
-
-impl fmt::Display for ProviderOptions {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { lost, missed, slow, slow_max, notice_max, again, bounced } = self;
-        write!(
-            f,
-            "{lost} % of charges unanswered, {missed} % missed, {slow} % slow by up to {slow_max} ms each way; notices \
-             after up to {notice_max} ms, {again} % again; {bounced} % of refunds fail at first"
-        )
-    }
-}
-
-/// What the provider has decided, and the notices that it has yet to send. Clones share it.
-#[derive(Clone)]
-pub(super) struct Books {
-    trace: Trace,
-    visits: Visits,
-    inner: Arc<Mutex<Inner>>,
-}
-
-#[derive(Default)]
-struct Inner {
-    charges: BTreeMap<PaymentId, Charged>,
-    refunds: BTreeMap<PaymentId, Refunded>,
-    /// Orders of which a refund has failed.
-    bounced: BTreeSet<OrderId>,
-    /// The notices to send, and when.
-    notices: Vec<(Duration, Charged)>,
-    is_closed: bool,
-}
-
-impl Books {
-    /// Empty books. Every decision is noted in `visits` too.
-    pub(super) fn new(trace: Trace, visits: Visits) -> Self {
-        Self { trace, visits, inner: Arc::default() }
-    }
-
-    fn lock(&self) -> MutexGuard<'_, Inner> {
-        self.inner.lock().expect("no holder of this lock panics")
-    }
-
-    /// Decides a charge, and plans its notice. A payment id that is known keeps its first outcome, whatever this charge
-    /// is for. Returns the outcome; `None` once the books are closed.
-    fn decide(&self, charged: Charged, notice_after: Duration) -> Option<PaymentOutcome> {
-        let mut inner = self.lock();
-        if inner.is_closed {
-            return None;
-        }
-        let known = inner.charges.get(&charged.payment).copied();
-        if known.is_none() {
-            inner.charges.insert(charged.payment, charged);
-            inner.notices.push((self.trace.now() + notice_after, charged));
-        }
-        drop(inner);
-        let outcome = known.map_or(charged.outcome, |known| known.outcome);
-        let asked = Charged { outcome, ..charged };
-        if known != Some(asked) {
-            self.visits.note_charge(NAME, asked);
-        }
-        Some(outcome)
-    }
-
-    /// Whether it took money for an order.
-    pub(super) fn has_charged(&self, order: OrderId) -> bool {
-        let is_of = |charged: &Charged| charged.order == order && charged.outcome == PaymentOutcome::Succeeded;
-        self.lock().charges.values().any(is_of)
-    }
-
-    /// Decides a refund. An id that is known keeps its first outcome, and another amount under it is noted in `visits`.
-    /// At most one refund of an order fails.
-    fn give_back(&self, refunded: Refunded) -> PaymentOutcome {
-        let mut inner = self.lock();
-        let known = inner.refunds.get(&refunded.refund).copied();
-        let mut asked = known.map_or(refunded, |known| Refunded { outcome: known.outcome, ..refunded });
-        if known.is_none() {
-            if asked.outcome == PaymentOutcome::Failed && !inner.bounced.insert(asked.order) {
-                asked.outcome = PaymentOutcome::Succeeded;
-            }
-            inner.refunds.insert(asked.refund, asked);
-        }
-        drop(inner);
-        if known != Some(asked) {
-            self.visits.note_refund(NAME, asked);
-        }
-        asked.outcome
-    }
-
-    /// The outcome of a charge, if it was decided.
-    fn outcome_of(&self, payment: PaymentId) -> Option<PaymentOutcome> {
-        self.lock().charges.get(&payment).map(|charged| charged.outcome)
-    }
-
-    fn add_notice(&self, charged: Charged, after: Duration) {
-        self.lock().notices.push((self.trace.now() + after, charged));
-    }
-
-    /// Takes the notices that are due, or all.
-    fn take_due(&self, all: bool) -> Vec<Charged> {
-        let now = self.trace.now();
-        let due = self.lock().notices.extract_if(.., |(at, _)| all || *at <= now).collect::<Vec<_>>();
-        due.into_iter().map(|(_, charged)| charged).collect()
-    }
-
-    /// Closes the books if all notices were sent, and returns whether they are closed. Nothing is decided after that.
-    fn close(&self) -> bool {
-        let mut inner = self.lock();
-        inner.is_closed = inner.notices.is_empty();
-        inner.is_closed
-    }
-}
 
 /// The provider as one gateway reaches it.
 pub(super) struct SimProvider {
@@ -248,7 +102,7 @@ impl PaymentProvider for SimProvider {
             let fate = self.draw();
             tokio::time::sleep(fate.way_there).await;
             let outcome = if fate.is_bounced { PaymentOutcome::Failed } else { PaymentOutcome::Succeeded };
-            let decided = (!fate.is_missed).then(|| books.give_back(Refunded { refund, order, amount, outcome }));
+            let decided = (!fate.is_missed).then(|| books.refund(Refunded { refund, order, amount, outcome }));
             tokio::time::sleep(fate.way_back).await;
             decided.filter(|_| !fate.is_lost).ok_or(RefundError::NoAnswer)
         })
@@ -295,9 +149,10 @@ async fn pause() {
 
 #[cfg(test)]
 mod tests {
-    use super::super::visits::Event;
     use super::*;
+    use crate::books::Books;
     use crate::history::History;
+    use crate::visits::Event;
     use vestibule_engine::{Currency, GroupId, Money, OrderId};
 
     const ORDER: OrderId = OrderId::new(GroupId(1), 1);

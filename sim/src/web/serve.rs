@@ -1,6 +1,5 @@
 //! A gateway's process: what `vestibule gateway` runs, over simulated seams.
 
-use super::Web;
 use super::net::HttpListener;
 use super::provider::SimProvider;
 use super::recorder::Recorder;
@@ -8,6 +7,7 @@ use crate::clock::{SimClock, SimIds};
 use crate::dice::Dice;
 use crate::options::Options;
 use crate::trace::Trace;
+use crate::web_state::Web;
 use crate::workload::{ORGANISATION, Shop};
 use futures::FutureExt as _;
 use std::sync::Arc;
@@ -25,7 +25,7 @@ pub async fn run(
     trace: &Trace,
     stop: impl Future<Output = ()>,
 ) {
-    let name = crate::gateway::gateway_name(number);
+    let name = crate::names::gateway_name(number);
     let mut dice = Dice::new(options.seed, &format!("web of {name} in life {life}"));
     let skew = dice.within(0..=2 * options.web.skew_max_ms) as i64 - options.web.skew_max_ms as i64;
     clock.set_skew(skew);

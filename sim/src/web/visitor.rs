@@ -2,8 +2,8 @@
 //! got no answer, and now and then try what is not allowed.
 
 use super::browser::{Browser, Reading, Way};
-use super::visits::{Deed, HoldSeen, Said};
 use crate::options::Options;
+use crate::visits::{Deed, HoldSeen, Said};
 use crate::workload::{Shop, Stage};
 use serde_json::Value;
 use std::time::Duration;

@@ -2,10 +2,10 @@
 //! or been canceled, second clicks that were refused, charges that took so long that the order ended in the meantime,
 //! and refunds, failed ones included.
 
-use super::provider;
-use super::visits::{self, Charged, Refunded, Said};
 use crate::checkers::Look;
 use crate::history::{Answer, Ask, Happening};
+use crate::names::PROVIDER;
+use crate::visits::{self, Charged, Refunded, Said};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{Event, GroupId, OrderId, PaymentId, PaymentOutcome, RequestId, ShardCommand};
 
@@ -28,7 +28,7 @@ impl Webhooks {
             let (Happening::Called(call) | Happening::Answered { call, .. }) = happening;
             let Ask::Shard(command) = &call.ask else { continue };
             let ShardCommand::RecordPayment(ask) = &**command else { continue };
-            if call.by != provider::NAME {
+            if call.by != PROVIDER {
                 continue;
             }
             self.requests.insert((call.group, call.request));
@@ -129,12 +129,12 @@ mod tests {
     #[test]
     fn a_notice_that_comes_again_is_counted() {
         let mut webhooks = Webhooks::default();
-        let first = told(provider::NAME, 1, 41, vec![paid(41)]);
+        let first = told(PROVIDER, 1, 41, vec![paid(41)]);
         webhooks.observe(&first);
         webhooks.observe(&first);
         webhooks.observe(&told("buyer", 2, 41, Vec::new()));
         assert_eq!(webhooks.counts(), BTreeMap::new(), "the same request, and somebody else");
-        webhooks.observe(&told(provider::NAME, 3, 41, Vec::new()));
+        webhooks.observe(&told(PROVIDER, 3, 41, Vec::new()));
         assert_eq!(webhooks.counts(), BTreeMap::from([("repeated", 1)]));
     }
 
@@ -142,10 +142,10 @@ mod tests {
     fn a_notice_of_an_order_that_has_ended_is_counted() {
         let expired = Event::OrderExpired { order: ORDER, user: UserId(7), places: Places::default(), total: TOTAL };
         let mut webhooks = Webhooks::default();
-        webhooks.observe(&told(provider::NAME, 1, 41, vec![paid(41), expired]));
+        webhooks.observe(&told(PROVIDER, 1, 41, vec![paid(41), expired]));
         webhooks.observe(&told("gateway-1", 2, 42, vec![paid(42)]));
         assert_eq!(webhooks.counts(), BTreeMap::new(), "in time, and told by somebody else");
-        webhooks.observe(&told(provider::NAME, 3, 43, vec![paid(43)]));
+        webhooks.observe(&told(PROVIDER, 3, 43, vec![paid(43)]));
         assert_eq!(webhooks.counts(), BTreeMap::from([("late", 1)]));
     }
 }

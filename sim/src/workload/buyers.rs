@@ -1,8 +1,8 @@
 //! Buyers: they hold seats that others want too, order, pay (late, twice, not at all), cancel, and are refunded. Those
 //! who come to a line are in [`crowd`](super::crowd).
 
+use super::House;
 use super::closing::due;
-use super::house::House;
 use super::{Client, Shop, Stage};
 use crate::dice::Dice;
 use crate::options::Options;

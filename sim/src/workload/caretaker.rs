@@ -2,8 +2,8 @@
 //! feed and acknowledges what it has read.
 
 use super::{Client, Shop, Stage};
-use crate::checkers::Sent;
 use crate::dice::Dice;
+use crate::history::Sent;
 use crate::options::Options;
 use futures::StreamExt as _;
 use std::time::Duration;

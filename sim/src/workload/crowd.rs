@@ -1,9 +1,9 @@
 //! Buyers at a showtime with a waiting line: they join, wait, claim their admission and shop, or give up on the way,
 //! and may come again. Also buyers who wait for seats that come free.
 
+use super::House;
 use super::Stage;
 use super::buyers::Buyer;
-use super::house::House;
 use crate::options::Options;
 use std::time::Duration;
 use vestibule_engine::{

@@ -1,16 +1,16 @@
 //! The organiser: puts showtimes on sale.
 
-use super::market::{BEACON_ROUND, Opening};
-use super::{Client, Shop};
+use super::{Client, House, Shop};
 use crate::clock::EPOCH;
 use crate::dice::Dice;
 use crate::options::Options;
+use crate::options::market::{BEACON_ROUND, Opening};
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{
     ActivateShowtime, BeaconPlan, CreateEvent, CreateOrganisation, CreateShowtime, CreateVenue, Currency,
-    DirectoryCommand, EventDetails, EventId, Method, Millis, Money, OrganisationId, Outcome, Sale, ScheduleShowtime,
-    SeatMap, ShardCommand, ShowtimeId, Timestamp, UserId, VenueId,
+    DirectoryCommand, EventDetails, Method, Millis, Money, Outcome, Sale, ScheduleShowtime, SeatMap, ShardCommand,
+    ShowtimeId, Timestamp, UserId,
     plan::{self, ExtraArea},
 };
 
@@ -22,21 +22,6 @@ const DAY: Duration = Duration::from_secs(86_400);
 
 /// The organisation that sells.
 pub const ORGANISATION: &str = "The House";
-
-/// What is on sale.
-#[derive(Debug)]
-pub struct House {
-    /// The organisation that sells.
-    pub organisation: OrganisationId,
-    /// The venue.
-    pub venue: VenueId,
-    /// The event.
-    pub event: EventId,
-    /// The layout, the same for all.
-    pub seat_map: Arc<SeatMap>,
-    /// The showtimes, with their groups inside.
-    pub showtimes: Vec<ShowtimeId>,
-}
 
 /// A layout with this many seats, and with areas.
 pub(crate) fn layout(seats: usize) -> SeatMap {

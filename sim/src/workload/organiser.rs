@@ -1,10 +1,10 @@
 //! The organiser during the sale: opens lines, changes rates and room, pauses and resumes, blocks seats and frees them.
 
 use super::house::open_house;
-use super::market::{BEACON_ROUND, Opening, pace};
 use super::{Client, Shop, Stage};
 use crate::dice::Dice;
 use crate::options::Options;
+use crate::options::market::{BEACON_ROUND, Opening, pace};
 use vestibule_engine::{
     AreaId, AwaitOpening, BlockSeats, CloseQueue, CountAddresses, KeepAccessible, Method, Millis, OpenQueue,
     PauseQueue, RecordBeacon, ResumeQueue, SalePatch, SeatId, SetQueueMessage, ShardCommand, ShowtimeId, SizeArea,

@@ -177,7 +177,7 @@ impl Registrar {
             None => {
                 let kid = format!("simulator-only-{}", self.dice.number());
                 self.keys.push(kid.clone());
-                Some(crate::web::another_token_key(kid))
+                Some(crate::keys::another_token_key(kid))
             }
         };
         self.ask(DirectoryCommand::RotateTokenKey(RotateTokenKey { expected_version: None, add, retire })).await;

@@ -1,32 +1,8 @@
-//! The moments of a big night. A run in which one never came proves nothing about its rule.
+//! Notices the moments of a big night in a line.
 
 use super::{Line, is_inside};
-use std::fmt;
+use crate::moment::Moment;
 use vestibule_engine::{Event, QueueState, TicketState};
-
-/// Something that happens to a line on a big night.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Moment {
-    /// Somebody was called into the room that a silent buyer had left.
-    CalledPastGone,
-    /// Somebody who had missed a call was called again.
-    CalledAgain,
-    /// A line that had stood still without a free seat went on.
-    CalledAfterSoldOut,
-    /// The deadlines of buyers moved, because their group had been without a leader.
-    OutageBridged,
-}
-
-impl fmt::Display for Moment {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::CalledPastGone => "called-past-gone",
-            Self::CalledAgain => "called-again",
-            Self::CalledAfterSoldOut => "called-after-sold-out",
-            Self::OutageBridged => "outage-bridged",
-        })
-    }
-}
 
 impl Line {
     /// Notes whether somebody waits while no seat is free.

@@ -18,7 +18,7 @@ pub enum Opening {
 }
 
 /// The round of the public randomness that draws wait for.
-pub(super) const BEACON_ROUND: u64 = 7;
+pub(crate) const BEACON_ROUND: u64 = 7;
 
 /// How a run's showtimes are sold.
 #[derive(Debug, Clone)]

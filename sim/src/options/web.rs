@@ -1,7 +1,6 @@
 //! What a seed decides about gateways and their clients. Bounds and time-outs are drawn at random, some far below what
 //! anybody would use: the outcome has to be right even if a bound cuts something off.
 
-use super::provider::ProviderOptions;
 use crate::dice::Dice;
 use std::fmt;
 use std::time::Duration;
@@ -36,7 +35,7 @@ impl WebOptions {
         // There is room for every visitor, even while attempts that its client gave up on are still under way.
         let places = hosts * visitors * 3;
         let gateway = GatewayConfig {
-            first_token_keys: Some(super::keys::token_keys()),
+            first_token_keys: Some(crate::keys::token_keys()),
             heavy_work: HeavyWork::Inline,
             write_patience: dice.millis(1_000..=4_000),
             read_patience: dice.millis(500..=2_000),
@@ -109,6 +108,51 @@ impl fmt::Display for WebOptions {
             client.pause_min,
             client.pause_max,
             client.idle_connections_max
+        )
+    }
+}
+
+/// How reliable the payment provider is.
+#[derive(Debug, Clone, Default)]
+pub struct ProviderOptions {
+    /// How many charges in a hundred it decides without giving an answer.
+    pub lost: u64,
+    /// How many in a hundred it loses before it decides them.
+    pub missed: u64,
+    /// How many in a hundred are slow.
+    pub slow: u64,
+    /// The most milliseconds that a slow one takes each way. May be more than gateways and clients wait.
+    pub slow_max: u64,
+    /// The most milliseconds from a charge to its notice.
+    pub notice_max: u64,
+    /// How many notices in a hundred it sends again.
+    pub again: u64,
+    /// Of how many orders in a hundred the first refund fails.
+    pub bounced: u64,
+}
+
+impl ProviderOptions {
+    /// Draws them, far worse than for any real provider, since a run has only a few charges.
+    pub fn draw(dice: &mut Dice) -> Self {
+        Self {
+            lost: *dice.pick(&[10, 30, 60]),
+            missed: *dice.pick(&[5, 20]),
+            slow: *dice.pick(&[10, 40]),
+            slow_max: *dice.pick(&[500, 2_000, 12_000]),
+            notice_max: *dice.pick(&[200, 3_000, 12_000]),
+            again: *dice.pick(&[5, 30]),
+            bounced: *dice.pick(&[10, 40]),
+        }
+    }
+}
+
+impl fmt::Display for ProviderOptions {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { lost, missed, slow, slow_max, notice_max, again, bounced } = self;
+        write!(
+            f,
+            "{lost} % of charges unanswered, {missed} % missed, {slow} % slow by up to {slow_max} ms each way; notices \
+             after up to {notice_max} ms, {again} % again; {bounced} % of refunds fail at first"
         )
     }
 }

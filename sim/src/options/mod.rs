@@ -1,15 +1,20 @@
 //! The options of a run: everything that its seed decides beforehand.
 
-use crate::checkers::line::Moment;
+pub(crate) mod market;
+pub(crate) mod mix;
+pub mod web;
+
 use crate::dice::Dice;
-use crate::faults::{Kind, Mix};
-use crate::web::options::WebOptions;
-use crate::workload::Market;
+use crate::kind::Kind;
+use crate::moment::Moment;
+use market::Market;
+use mix::Mix;
 use std::collections::BTreeMap;
 use std::fmt;
 use std::time::Duration;
 use vestibule_engine::{GroupId, LEVEL_MAX, Level, Millis, SetLimits};
 use vestibule_raft::node::{Bounds, NodeConfig};
+use web::WebOptions;
 
 /// The most showtimes of a run.
 const SHOWTIMES_MAX: usize = 2;

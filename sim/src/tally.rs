@@ -1,6 +1,6 @@
 //! Counts faults where they take effect. A fault that was planned and never took effect does not count.
 
-use super::Kind;
+use crate::kind::Kind;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
 

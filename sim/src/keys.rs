@@ -18,7 +18,7 @@ fn key(kid: String, algorithm: KeyAlgorithm, der: &[u8]) -> TokenKey {
 }
 
 /// The keys that the first gateway installs.
-pub(super) fn token_keys() -> Vec<TokenKey> {
+pub(crate) fn token_keys() -> Vec<TokenKey> {
     vec![
         key("simulator-only-rs".to_owned(), KeyAlgorithm::Rs256, RSA),
         key("simulator-only-ed".to_owned(), KeyAlgorithm::Ed25519, ED25519),

@@ -1,0 +1,39 @@
+//! What every checker does, and what several of them need.
+
+use super::look::Look;
+use crate::moment::Moment;
+use vestibule_engine::{OrderId, OrderPart, SeatId, ShardCommand};
+
+/// Watches one invariant.
+pub trait Checker {
+    /// Its name.
+    fn name(&self) -> &'static str;
+
+    /// Checks the world after a step. `Err` is the violation.
+    fn observe(&mut self, look: &Look) -> Result<(), String>;
+
+    /// The moments that it has seen since it was asked last.
+    fn take_moments(&mut self) -> Vec<Moment> {
+        Vec::new()
+    }
+
+    /// Makes the final checks. The run is over, all nodes run and all replicas are equal, so whatever is still open is
+    /// an error.
+    fn finish(&mut self, _last: &Look) -> Result<(), String> {
+        Ok(())
+    }
+}
+
+/// The order whose places a command takes back, and the seats if it names them.
+pub(super) fn taken_back(command: &ShardCommand) -> Option<(OrderId, Option<&[SeatId]>)> {
+    match command {
+        ShardCommand::RefundOrder(ask) => Some((ask.order, ask.seats.as_deref())),
+        ShardCommand::RefundPart(ask) if !ask.keeps_places => match &ask.part {
+            OrderPart::Whole => Some((ask.order, None)),
+            OrderPart::Seats(seats) => Some((ask.order, Some(seats))),
+            OrderPart::Area { .. } => Some((ask.order, Some(&[]))),
+            OrderPart::Amount(_) => None,
+        },
+        _ => None,
+    }
+}

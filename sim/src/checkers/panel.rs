@@ -1,0 +1,90 @@
+//! All checkers together.
+
+use super::checker::Checker;
+use super::look::Look;
+use super::{
+    acknowledged, admitted, agreement, audits, chains, contract, draw, durability, elections, inventory, kept, line,
+    linearizable, log_time, logs, money, monotony, one_answer, one_holder, outcomes, owners, paid_once, provider,
+    reads, replay, seats, served, tickets, views, waitlist,
+};
+use crate::moment::Moment;
+use crate::player::Player;
+
+/// An invariant that does not hold.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("{checker}: {what}")]
+pub struct Violation {
+    /// The checker that found it.
+    pub checker: &'static str,
+    /// What it saw.
+    pub what: String,
+}
+
+/// All checkers, and what they share.
+#[derive(Default)]
+pub struct Panel {
+    player: Player,
+    checkers: Vec<Box<dyn Checker>>,
+}
+
+impl Panel {
+    /// The moments that its checkers have seen since they were asked last.
+    pub fn take_moments(&mut self) -> impl Iterator<Item = Moment> {
+        self.checkers.iter_mut().flat_map(|checker| checker.take_moments())
+    }
+}
+
+/// A panel with all checkers.
+pub fn all() -> Panel {
+    let checkers: Vec<Box<dyn Checker>> = vec![
+        Box::new(elections::Elections::default()),
+        Box::new(logs::Logs::default()),
+        Box::new(log_time::LogTime),
+        Box::new(monotony::Monotony::default()),
+        Box::new(acknowledged::Acknowledged),
+        Box::new(agreement::Agreement::default()),
+        Box::new(replay::Replay::default()),
+        Box::new(reads::Reads::default()),
+        Box::new(chains::Chains::default()),
+        Box::new(audits::Audits::default()),
+        Box::new(outcomes::Outcomes::default()),
+        Box::new(seats::Seats::default()),
+        Box::new(owners::Owners::default()),
+        Box::new(inventory::Inventory::default()),
+        Box::new(money::MoneyAtRest::default()),
+        Box::new(line::Lines::default()),
+        Box::new(draw::Draw::default()),
+        Box::new(waitlist::Waitlist::default()),
+        Box::new(linearizable::Linearizable::default()),
+        Box::new(durability::Durability::default()),
+        Box::new(contract::Contract),
+        Box::new(served::Served),
+        Box::new(one_answer::OneAnswer::default()),
+        Box::new(one_holder::OneHolder::default()),
+        Box::new(tickets::Tickets::default()),
+        Box::new(admitted::Admitted::default()),
+        Box::new(views::Views::default()),
+        Box::new(kept::Kept::default()),
+        Box::new(provider::Provider::default()),
+        Box::new(paid_once::PaidOnce::default()),
+    ];
+    Panel { player: Player::default(), checkers }
+}
+
+/// Shows a look to all checkers. Returns the first violation.
+pub fn observe(panel: &mut Panel, look: &mut Look) -> Result<(), Violation> {
+    look.played = panel.player.play(&look.applied).map_err(|what| Violation { checker: "player", what })?;
+    panel
+        .checkers
+        .iter_mut()
+        .try_for_each(|checker| checker.observe(look).map_err(|what| Violation { checker: checker.name(), what }))
+}
+
+/// Has all checkers make their final checks. Returns the first violation.
+pub fn finish(panel: &mut Panel, last: &Look) -> Result<(), Violation> {
+    panel.player.finish().map_err(|what| Violation { checker: "player", what })?;
+    panel
+        .checkers
+        .iter_mut()
+        .try_for_each(|checker| checker.finish(last).map_err(|what| Violation { checker: checker.name(), what }))
+}

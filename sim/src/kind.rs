@@ -1,0 +1,174 @@
+//! The kinds of faults. `faults` says how to add one.
+
+use std::fmt;
+
+/// A kind of fault.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Kind {
+    /// A node is asked to stop, as in a rolling restart.
+    Stop,
+    /// A node's process is killed between two steps.
+    Kill,
+    /// A node's process is killed in the middle of what it writes.
+    KillInWrite,
+    /// A node's machine loses power between two steps.
+    PowerCut,
+    /// A node's machine loses power in the middle of what it writes.
+    PowerCutInWrite,
+    /// All nodes lose power at once.
+    Blackout,
+    /// The same for longer than buyers have for what they hold.
+    LongBlackout,
+    /// A node is gone for so long that it needs a snapshot.
+    LongOutage,
+    /// No packet gets through between two machines, or between one and all others.
+    Partition,
+    /// The same in one direction only.
+    PartitionOneWay,
+    /// Some packets are lost.
+    Loss,
+    /// Packets are late.
+    Delay,
+    /// A machine hangs: all packets from it and to it wait.
+    Stall,
+    /// A clock is some milliseconds off.
+    ClockSkew,
+    /// A clock jumps far away.
+    ClockJump,
+    /// The certificate of a node ends: no new connection to or from the node succeeds until it is renewed.
+    ExpiredCertificate,
+    /// A sync fails.
+    SyncError,
+    /// A write to the log fails.
+    WriteError,
+    /// A read of the log fails.
+    ReadError,
+    /// A directory sync fails.
+    DirectorySyncError,
+    /// A file cannot be created.
+    CreateError,
+    /// Renaming or removing a file fails.
+    NameError,
+    /// A write to the checkpoint store fails, or a read from it.
+    CheckpointError,
+    /// Syncs take long.
+    SlowSync,
+    /// Syncs take longer than an election.
+    StalledSync,
+    /// Writes and reads take long.
+    SlowDisk,
+    /// The disk is full.
+    DiskFull,
+    /// A bit of a stopped node's checkpoint flips.
+    CheckpointRot,
+    /// A bit of a stopped node's log flips. The node refuses to start, and is replaced.
+    LogRot,
+    /// A bit of a stopped node's manifest flips. The node uses the other of its two slots, or refuses to start and is
+    /// replaced.
+    ManifestRot,
+    /// A node's disks are lost. Started on empty ones, the node is refused and replaced.
+    DiskLoss,
+    /// A node's disks are as they were some seconds before. The node is refused and replaced.
+    OldCopy,
+    /// A bit of the last frame of a stopped node's log flips, which looks like a write that was cut off.
+    CutTail,
+    /// A leader transfers its leadership.
+    Transfer,
+    /// The operator transfers a group's leadership to another node.
+    AdminTransfer,
+    /// A node is added.
+    AddNode,
+    /// A node is removed, after another was added if there were too few.
+    RemoveNode,
+    /// A node is drained, and activated again.
+    Drain,
+    /// The groups are spread evenly.
+    Rebalance,
+    /// Every node is stopped and started in turn, the next when the last has caught up.
+    RollingRestart,
+    /// A group gets far more proposals than it accepts.
+    Overload,
+    /// A gateway dies.
+    GatewayDeath,
+    /// A gateway is stopped as a signal does, and started again: requests under way end first.
+    GatewayStop,
+    /// Clients send a gateway their requests a byte at a time, or do not read its answers.
+    SlowClients,
+    /// A gateway gets more requests at once than it has room for.
+    GatewayRush,
+    /// A node runs short of memory.
+    ShortOfMemory,
+    /// No packet gets through between a gateway and one node, mostly a leader. All others reach both.
+    GatewayCut,
+    /// The clock of a gateway is some seconds off.
+    GatewayClock,
+}
+
+/// Every kind, its name, and its weight in runs that have it.
+pub const KINDS: &[(Kind, &str, u64)] = &[
+    (Kind::Stop, "stop", 4),
+    (Kind::Kill, "kill", 8),
+    (Kind::KillInWrite, "kill-in-write", 8),
+    (Kind::PowerCut, "power-cut", 8),
+    (Kind::PowerCutInWrite, "power-cut-in-write", 10),
+    (Kind::Blackout, "blackout", 2),
+    (Kind::LongBlackout, "long-blackout", 1),
+    (Kind::LongOutage, "long-outage", 3),
+    (Kind::Partition, "partition", 6),
+    (Kind::PartitionOneWay, "partition-one-way", 6),
+    (Kind::Loss, "loss", 4),
+    (Kind::Delay, "delay", 4),
+    (Kind::Stall, "stall", 4),
+    (Kind::ClockSkew, "clock-skew", 3),
+    (Kind::ClockJump, "clock-jump", 2),
+    (Kind::ExpiredCertificate, "expired-certificate", 3),
+    (Kind::SyncError, "sync-error", 4),
+    (Kind::WriteError, "write-error", 3),
+    (Kind::ReadError, "read-error", 3),
+    (Kind::DirectorySyncError, "directory-sync-error", 2),
+    (Kind::CreateError, "create-error", 2),
+    (Kind::NameError, "name-error", 2),
+    (Kind::CheckpointError, "checkpoint-error", 3),
+    (Kind::SlowSync, "slow-sync", 4),
+    (Kind::StalledSync, "stalled-sync", 2),
+    (Kind::SlowDisk, "slow-disk", 3),
+    (Kind::DiskFull, "disk-full", 3),
+    (Kind::CheckpointRot, "checkpoint-rot", 3),
+    (Kind::LogRot, "log-rot", 1),
+    (Kind::ManifestRot, "manifest-rot", 1),
+    (Kind::DiskLoss, "disk-loss", 1),
+    (Kind::OldCopy, "old-copy", 1),
+    (Kind::CutTail, "cut-tail", 2),
+    (Kind::Transfer, "transfer", 6),
+    (Kind::AdminTransfer, "admin-transfer", 3),
+    (Kind::AddNode, "add-node", 1),
+    (Kind::RemoveNode, "remove-node", 1),
+    (Kind::Drain, "drain", 2),
+    (Kind::Rebalance, "rebalance", 2),
+    (Kind::RollingRestart, "rolling-restart", 1),
+    (Kind::Overload, "overload", 2),
+    (Kind::GatewayDeath, "gateway-death", 2),
+    (Kind::GatewayStop, "gateway-stop", 2),
+    (Kind::SlowClients, "slow-clients", 3),
+    (Kind::GatewayRush, "gateway-rush", 2),
+    (Kind::ShortOfMemory, "short-of-memory", 2),
+    (Kind::GatewayCut, "gateway-cut", 4),
+    (Kind::GatewayClock, "gateway-clock", 2),
+];
+
+impl Kind {
+    /// Whether it needs a spare machine.
+    pub fn takes_spare(self) -> bool {
+        matches!(
+            self,
+            Self::LogRot | Self::ManifestRot | Self::DiskLoss | Self::OldCopy | Self::AddNode | Self::RemoveNode
+        )
+    }
+}
+
+impl fmt::Display for Kind {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let name = KINDS.iter().find(|(kind, ..)| kind == self).map_or("?", |(_, name, _)| name);
+        f.write_str(name)
+    }
+}

@@ -1,0 +1,27 @@
+//! The moments of a big night. A run in which one never came proves nothing about its rule.
+
+use std::fmt;
+
+/// Something that happens to a line on a big night.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Moment {
+    /// Somebody was called into the room that a silent buyer had left.
+    CalledPastGone,
+    /// Somebody who had missed a call was called again.
+    CalledAgain,
+    /// A line that had stood still without a free seat went on.
+    CalledAfterSoldOut,
+    /// The deadlines of buyers moved, because their group had been without a leader.
+    OutageBridged,
+}
+
+impl fmt::Display for Moment {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::CalledPastGone => "called-past-gone",
+            Self::CalledAgain => "called-again",
+            Self::CalledAfterSoldOut => "called-after-sold-out",
+            Self::OutageBridged => "outage-bridged",
+        })
+    }
+}

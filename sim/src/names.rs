@@ -1,0 +1,23 @@
+//! The names of machines and of the payment provider.
+
+use vestibule_raft::types::NodeId;
+
+/// The port that nodes listen on.
+pub(crate) const PORT: u16 = 7101;
+/// The name under which the payment provider sends notices.
+pub const PROVIDER: &str = "provider";
+
+/// The name of a node's machine.
+pub fn host_name(node: NodeId) -> String {
+    format!("node-{node}")
+}
+
+/// Where a node is reached.
+pub fn address(node: NodeId) -> String {
+    format!("{}:{PORT}", host_name(node))
+}
+
+/// The name of a gateway's machine.
+pub fn gateway_name(number: usize) -> String {
+    format!("gateway-{number}")
+}

@@ -1,0 +1,89 @@
+//! Which kinds of faults come in a run, and how often.
+
+use crate::dice::Dice;
+use crate::kind::{KINDS, Kind};
+use crate::names::host_name;
+use crate::power::{EDGES, Edge};
+use std::fmt;
+use std::time::Duration;
+use vestibule_raft::types::NodeId;
+
+/// Which kinds come in a run, and how often.
+#[derive(Debug, Clone, Default)]
+pub struct Mix {
+    /// The kinds with their weights.
+    pub weights: Vec<(Kind, u64)>,
+    /// The most time from one fault to the next.
+    pub gap_max: Duration,
+    /// Scripted faults that come in addition: when, which, and on which node (`None` for any).
+    pub script: Vec<(Duration, Kind, Option<NodeId>)>,
+    /// The edge that the run targets: kills and power cuts in mid-write mostly come there.
+    pub edge: Option<Edge>,
+}
+
+/// One seed in this many targets an edge. The edges take turns, so that many seeds in a row target all of them.
+pub const EDGE_EVERY: u64 = 2;
+
+/// Faults that make nodes pass an edge which is rare without them.
+pub(crate) fn leads_past(edge: Edge) -> &'static [Kind] {
+    match edge {
+        Edge::TruncateWrite => &[Kind::Partition, Kind::PartitionOneWay, Kind::Stall, Kind::Transfer],
+        Edge::SlotClear
+        | Edge::SnapshotPage
+        | Edge::SnapshotFlush
+        | Edge::SnapshotMeta
+        | Edge::SnapshotSwap
+        | Edge::SwapFlush => &[Kind::CheckpointRot, Kind::LongOutage],
+        Edge::FileRemove | Edge::StoreAnew => &[Kind::DiskFull],
+        _ => &[],
+    }
+}
+
+impl Mix {
+    /// Draws some of all kinds; in a few runs none.
+    pub fn draw(dice: &mut Dice) -> Self {
+        let share = *dice.weighted(&[(0, 1), (10, 4), (25, 4), (60, 1)]);
+        let weights = KINDS.iter().filter(|_| dice.percent(share)).map(|(kind, _, weight)| (*kind, *weight)).collect();
+        Self { weights, gap_max: dice.millis(400..=3_000), script: Vec::new(), edge: None }
+    }
+
+    /// Makes the run target an edge, if its seed is one of those that do.
+    pub fn draw_edge(&mut self, seed: u64) {
+        if !seed.is_multiple_of(EDGE_EVERY) {
+            return;
+        }
+        let turn = usize::try_from(seed / EDGE_EVERY).unwrap_or_default() % EDGES.len();
+        let edge = EDGES[turn].0;
+        self.edge = Some(edge);
+        self.gap_max = self.gap_max.min(Duration::from_millis(1_500));
+        for kind in [Kind::KillInWrite, Kind::PowerCutInWrite].iter().chain(leads_past(edge)) {
+            self.weights.retain(|(known, _)| known != kind);
+            self.weights.push((*kind, 12));
+        }
+    }
+
+    /// Every kind that the run has.
+    pub fn kinds(&self) -> impl Iterator<Item = Kind> {
+        self.weights.iter().map(|(kind, _)| *kind).chain(self.script.iter().map(|(_, kind, _)| *kind))
+    }
+}
+
+impl fmt::Display for Mix {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.weights.is_empty() {
+            true => f.write_str("none at random")?,
+            false => write!(f, "up to {:?} apart:", self.gap_max)?,
+        }
+        self.weights.iter().try_for_each(|(kind, weight)| write!(f, " {kind}×{weight}"))?;
+        if let Some(edge) = self.edge {
+            write!(f, "; mostly at {edge}")?;
+        }
+        for (at, kind, node) in &self.script {
+            write!(f, "; at {at:?} {kind}")?;
+            if let Some(node) = node {
+                write!(f, " of {}", host_name(*node))?;
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,158 @@
+//! What all clients and gateways over HTTP share during a run.
+
+use crate::books::Books;
+use crate::trace::Trace;
+use crate::visits::{Offence, Visits};
+use std::collections::{BTreeMap, VecDeque};
+use std::sync::{Arc, Mutex, MutexGuard};
+use vestibule_client::Token;
+use vestibule_engine::{OrderId, Sequence, ShowtimeId};
+
+/// The most paid orders that are remembered for the organiser to refund.
+const SOLD_MAX: usize = 64;
+
+/// What all clients and gateways over HTTP share.
+#[derive(Clone)]
+pub struct Web {
+    /// What clients know.
+    pub visits: Visits,
+    /// What the payment provider knows.
+    pub(crate) books: Books,
+    inner: Arc<Mutex<Inner>>,
+}
+
+#[derive(Default)]
+struct Inner {
+    /// The organiser's access token, once a gateway has made it.
+    token: Option<Token>,
+    /// How many times each gateway was started, and whether it runs.
+    gateways: BTreeMap<usize, (u64, bool)>,
+    /// Visitors that have not finished.
+    busy: usize,
+    /// Offences that are to be committed, and at which gateway.
+    wanted: VecDeque<(Offence, usize)>,
+    sold: VecDeque<OrderId>,
+    /// The last event of each showtime, once nothing happens any more.
+    last_events: BTreeMap<ShowtimeId, Sequence>,
+    /// Whether every gateway has shown all of them.
+    is_inspected: bool,
+}
+
+impl Web {
+    /// A state in which nothing has happened yet.
+    pub fn new(trace: Trace) -> Self {
+        let visits = Visits::new(trace.clone());
+        Self { books: Books::new(trace, visits.clone()), visits, inner: Arc::default() }
+    }
+
+    fn lock(&self) -> MutexGuard<'_, Inner> {
+        self.inner.lock().expect("no holder of this lock panics")
+    }
+
+    /// Whether the payment provider took money for an order.
+    pub(crate) fn was_charged(&self, order: OrderId) -> bool {
+        self.books.has_charged(order)
+    }
+
+    /// Whether some visitors have not finished yet.
+    pub fn is_busy(&self) -> bool {
+        self.lock().busy > 0
+    }
+
+    /// Whether only one of them has not finished yet.
+    pub(crate) fn is_last(&self) -> bool {
+        self.lock().busy == 1
+    }
+
+    /// Adds visitors that the run waits for.
+    pub(crate) fn expect_visitors(&self, count: usize) {
+        self.lock().busy += count;
+    }
+
+    /// One of them has finished.
+    pub(crate) fn leave(&self) {
+        self.lock().busy -= 1;
+    }
+
+    /// Notes that the gateway runs, until the result is dropped.
+    pub fn enter(&self, gateway: usize) -> Presence {
+        let mut inner = self.lock();
+        let (lives, is_up) = inner.gateways.entry(gateway).or_default();
+        (*lives, *is_up) = (*lives + 1, true);
+        drop(inner);
+        Presence { web: self.clone(), gateway }
+    }
+
+    /// How many times the gateway was started, if it runs.
+    pub fn life(&self, gateway: usize) -> Option<u64> {
+        self.lock().gateways.get(&gateway).filter(|(_, is_up)| *is_up).map(|(lives, _)| *lives)
+    }
+
+    /// Orders an offence against this gateway. `false` if it does not run, or another offence is still waiting.
+    pub fn want(&self, offence: Offence, gateway: usize) -> bool {
+        let is_up = self.life(gateway).is_some();
+        let mut inner = self.lock();
+        let is_taken = is_up && inner.wanted.is_empty();
+        if is_taken {
+            inner.wanted.push_back((offence, gateway));
+        }
+        is_taken
+    }
+
+    pub(crate) fn take_wanted(&self) -> Option<(Offence, usize)> {
+        self.lock().wanted.pop_front()
+    }
+
+    pub(crate) fn token(&self) -> Option<Token> {
+        self.lock().token.clone()
+    }
+
+    pub(crate) fn set_token(&self, token: Token) {
+        self.lock().token = Some(token);
+    }
+
+    /// An order was paid.
+    pub(crate) fn note_sold(&self, order: OrderId) {
+        let mut inner = self.lock();
+        if inner.sold.len() >= SOLD_MAX {
+            inner.sold.pop_front();
+        }
+        inner.sold.push_back(order);
+    }
+
+    /// Sets the last events, once nothing happens any more.
+    pub fn set_last_events(&self, last_events: BTreeMap<ShowtimeId, Sequence>) {
+        self.lock().last_events = last_events;
+    }
+
+    pub(crate) fn last_event(&self, showtime: ShowtimeId) -> Sequence {
+        self.lock().last_events.get(&showtime).copied().unwrap_or(0)
+    }
+
+    pub(crate) fn note_inspected(&self) {
+        self.lock().is_inspected = true;
+    }
+
+    /// Whether every gateway has shown the last event of every showtime.
+    pub fn is_inspected(&self) -> bool {
+        self.lock().is_inspected
+    }
+
+    pub(crate) fn take_sold(&self) -> Option<OrderId> {
+        self.lock().sold.pop_front()
+    }
+}
+
+/// A gateway that runs.
+pub struct Presence {
+    web: Web,
+    gateway: usize,
+}
+
+impl Drop for Presence {
+    fn drop(&mut self) {
+        if let Some((_, is_up)) = self.web.lock().gateways.get_mut(&self.gateway) {
+            *is_up = false;
+        }
+    }
+}

@@ -1,0 +1,116 @@
+//! A client of the cluster that notes every call, and repeats it while its outcome is unknown.
+
+use crate::dice::Dice;
+use crate::history::{Answer, Ask, Call, History};
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+use vestibule_cluster::{Cluster, Consistency, Position, ProposeError};
+use vestibule_engine::{
+    Directory, DirectoryCommand, Envelope, GroupId, Outcome, Refusal, Reply, RequestId, Shard, ShardAnswer,
+    ShardCommand, ShardQuery,
+};
+
+/// How long a call may take before its outcome counts as unknown, for now.
+const PATIENCE: Duration = Duration::from_secs(3);
+/// How many times a call of unknown outcome is made again under the same id.
+const REPEATS_MAX: usize = 3;
+
+/// A client of the cluster that notes what it does.
+#[derive(Clone)]
+pub struct Client {
+    name: String,
+    cluster: Arc<dyn Cluster>,
+    history: History,
+    dice: Arc<Mutex<Dice>>,
+    /// How many commands in a hundred are sent again after they were answered.
+    again: u64,
+}
+
+impl Client {
+    /// A client called `name`, which draws its request ids from `dice` and sends `again` commands in a hundred once
+    /// more.
+    pub fn new(name: String, cluster: Arc<dyn Cluster>, history: History, dice: Dice, again: u64) -> Self {
+        Self { name, cluster, history, dice: Arc::new(Mutex::new(dice)), again }
+    }
+
+    /// Sends a command to a shard. `None` if it was not done, or its outcome is unknown.
+    pub(crate) async fn shard(&self, group: GroupId, command: ShardCommand) -> Option<Result<Outcome, Refusal>> {
+        let request = self.draw();
+        let envelope = Envelope { request: Some(request), command: command.clone() };
+        let ask = Ask::Shard(Box::new(command));
+        self.note(group, request, ask, || self.cluster.propose::<Shard>(group, &envelope, PATIENCE)).await
+    }
+
+    /// Sends a command to the directory.
+    pub(super) async fn directory(&self, command: DirectoryCommand) -> Option<Result<Outcome, Refusal>> {
+        let request = self.draw();
+        let envelope = Envelope { request: Some(request), command: command.clone() };
+        let (group, ask) = (GroupId::DIRECTORY, Ask::Directory(Box::new(command)));
+        self.note(group, request, ask, || self.cluster.propose::<Directory>(group, &envelope, PATIENCE)).await
+    }
+
+    /// Sends a query to a shard. `None` if no answer came in time.
+    pub(super) async fn read(&self, group: GroupId, query: ShardQuery, is_linearizable: bool) -> Option<ShardAnswer> {
+        let consistency = if is_linearizable { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
+        let call = self.history.call(&self.name, group, self.draw(), Ask::Read(query.clone(), consistency));
+        match self.cluster.query::<Shard>(group, &query, consistency, PATIENCE).await {
+            Ok((answer, position)) => {
+                self.history.answer(&call, Answer::Read(Box::new(answer.clone()), position));
+                Some(answer)
+            }
+            Err(error) => {
+                self.history.answer(&call, Answer::NotDone(error.to_string()));
+                None
+            }
+        }
+    }
+
+    fn draw(&self) -> RequestId {
+        RequestId(self.dice.lock().expect("no holder of this lock panics").wide())
+    }
+
+    async fn note<F>(
+        &self,
+        group: GroupId,
+        request: RequestId,
+        ask: Ask,
+        attempt: impl Fn() -> F,
+    ) -> Option<Result<Outcome, Refusal>>
+    where
+        F: Future<Output = Result<(Reply, Position), ProposeError>>,
+    {
+        let call = self.history.call(&self.name, group, request, ask);
+        // Once an attempt may have taken effect, a later one that was not done says nothing about it.
+        let mut is_open = false;
+        for _ in 0..=REPEATS_MAX {
+            match attempt().await {
+                Ok((reply, position)) => {
+                    self.history.answer(&call, Answer::Reply(reply.clone(), position));
+                    self.send_again(&call, &attempt).await;
+                    return Some(reply.result);
+                }
+                Err(ProposeError::UnknownOutcome(_)) => is_open = true,
+                Err(_) if is_open => {}
+                Err(error) => {
+                    self.history.answer(&call, Answer::NotDone(error.to_string()));
+                    return None;
+                }
+            }
+        }
+        self.history.answer(&call, Answer::Unknown);
+        None
+    }
+
+    /// Now and then repeats a command that was answered, as a client does that missed the answer.
+    async fn send_again<F>(&self, call: &Arc<Call>, attempt: &impl Fn() -> F)
+    where
+        F: Future<Output = Result<(Reply, Position), ProposeError>>,
+    {
+        if !self.dice.lock().expect("no holder of this lock panics").percent(self.again) {
+            return;
+        }
+        if let Ok((reply, position)) = attempt().await {
+            self.history.answer(call, Answer::Reply(reply, position));
+        }
+    }
+}
