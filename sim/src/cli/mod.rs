@@ -10,6 +10,7 @@ macro_rules! say {
 mod explain;
 mod meta;
 mod mutants;
+mod operations;
 mod play;
 mod run;
 mod sweep;

@@ -1,5 +1,6 @@
 //! `vestibule-sim sweep`: plays many seeds, each in a process of its own.
 
+use super::operations::operations;
 use super::play::{self, Playing, now};
 use indicatif::{ProgressBar, ProgressStyle};
 use std::collections::BTreeMap;
@@ -36,70 +37,6 @@ const COMPLETE_MIN: u64 = 60;
 const EDGES_MIN: u64 = 2 * EDGE_EVERY * EDGES.len() as u64;
 /// Without a terminal, a line is printed after this many seeds.
 const LINE_EVERY: u64 = 10;
-/// Calls of clients that must be done at least once.
-const OPERATIONS: &[&str] = &[
-    "AcknowledgeEvents",
-    "ActivateShowtime",
-    "ArchiveShowtime",
-    "AwaitOpening",
-    "BeginPayment",
-    "BlockFreeSeats",
-    "BlockSeats",
-    "CancelOrder",
-    "ChangeHold",
-    "ClaimAdmission",
-    "CloseQueue",
-    "CountAddresses",
-    "CreateEvent",
-    "CreateOrganisation",
-    "CreateShowtime",
-    "CreateUser",
-    "CreateVenue",
-    "DeleteEvent",
-    "DescribeVenue",
-    "ExtendHold",
-    "ExtendSession",
-    "GiveUpPayment",
-    "GrantRole",
-    "HoldSeats",
-    "JoinQueue",
-    "JoinWaitlist",
-    "KeepAccessible",
-    "LeaveQueue",
-    "LeaveWaitlist",
-    "LookUpAnywhere",
-    "LookUpLinearizable",
-    "OpenQueue",
-    "PauseQueue",
-    "PlaceNamedOrder",
-    "PlaceOrder",
-    "ReadAnywhere",
-    "ReadLinearizable",
-    "ReaddressOrder",
-    "RecordBeacon",
-    "RecordPayment",
-    "RecordRefund",
-    "RefundOrder",
-    "RefundPart",
-    "RegisterSink",
-    "ReleaseHold",
-    "RemoveSink",
-    "RenameOrder",
-    "ResumeQueue",
-    "RevokeRole",
-    "RotateTokenKey",
-    "ScheduleShowtime",
-    "SetLimits",
-    "SetQueueMessage",
-    "SizeArea",
-    "UnblockSeats",
-    "UpdateEvent",
-    "UpdateOrganisation",
-    "UpdateSale",
-    "UpdateUser",
-    "UpdateVenue",
-];
-
 /// Calls over HTTP that must be answered at least once.
 const VISITS: &[&str] = &[
     "Cancel",
@@ -255,7 +192,7 @@ impl Totals {
         let kinds = KINDS.iter().map(|(_, name, _)| ("faults", *name));
         let edges = EDGES.iter().filter(|_| self.played >= EDGES_MIN).map(|(_, name)| ("edges", *name));
         let passed = EDGES.iter().map(|(_, name)| ("edges passed", *name));
-        let calls = OPERATIONS.iter().map(|name| ("done", *name));
+        let calls = operations().into_iter().map(|name| ("done", name));
         let count = |what: &str, name: &str| self.counts.get(what).and_then(|counts| counts.get(name)).copied();
         let visits = VISITS.iter().map(|name| ("visits", *name));
         let forgotten = FORGOTTEN.iter().map(|name| ("forgotten", *name));
@@ -309,80 +246,5 @@ impl Totals {
         }
         say!("FAILED at commit {}\n{wrong}", play::commit());
         ExitCode::FAILURE
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use serde::de::value::Error;
-    use serde::de::{Deserialize, Deserializer, Error as _, Visitor};
-    use vestibule_engine::{DirectoryCommand, ShardCommand};
-
-    /// Commands that are not made by clients whose calls are counted.
-    const BY_OTHERS: &[&str] = &[
-        // By gateways, about those whom they hear.
-        "ReportPresence",
-        // By nodes, as time goes by.
-        "Tick",
-        // By gateways, before they serve.
-        "PutTokenKeys",
-        // By gateways, when somebody wants to see a pass.
-        "PutPassKeys",
-        // By operators, and by whoever follows their link.
-        "PutSignIn",
-        "TakeSignIn",
-        // By gateways, for organisers who plan a sale.
-        "PutDraft",
-        "PublishDraft",
-        "DropDraft",
-        "ScheduleAccessible",
-        "ScheduleOverlapping",
-        // By nodes, once all can follow.
-        "RaiseLevel",
-        // By nodes and the operator; what they come to is counted among the faults.
-        "RegisterNode",
-        "RetireNode",
-        "SetGroups",
-        "SetNodeState",
-        "SetPlacement",
-    ];
-
-    /// A deserializer without data, which collects the names of an enum's variants.
-    struct Names<'a>(&'a mut Vec<&'static str>);
-
-    impl<'de> Deserializer<'de> for Names<'_> {
-        type Error = Error;
-
-        fn deserialize_any<V: Visitor<'de>>(self, _: V) -> Result<V::Value, Error> {
-            Err(Error::custom("this is for enums"))
-        }
-
-        fn deserialize_enum<V: Visitor<'de>>(
-            self,
-            _: &'static str,
-            variants: &'static [&'static str],
-            _: V,
-        ) -> Result<V::Value, Error> {
-            self.0.extend(variants);
-            Err(Error::custom("there is none"))
-        }
-
-        serde::forward_to_deserialize_any! {
-            bool i8 i16 i32 i64 u8 u16 u32 u64 f32 f64 char str string bytes byte_buf option unit unit_struct
-            newtype_struct seq tuple tuple_struct map struct identifier ignored_any
-        }
-    }
-
-    #[test]
-    fn every_command_is_asked_for() {
-        let mut all = Vec::new();
-        ShardCommand::deserialize(Names(&mut all)).expect_err("it has nothing to give");
-        DirectoryCommand::deserialize(Names(&mut all)).expect_err("it has nothing to give");
-        assert!(all.contains(&"HoldSeats") && all.contains(&"CreateVenue"), "{all:?}");
-        let is_known = |name: &&str| OPERATIONS.contains(name) || BY_OTHERS.contains(name);
-        let unknown: Vec<_> = all.iter().filter(|name| !is_known(name)).collect();
-        assert!(unknown.is_empty(), "a sweep does not ask for {unknown:?}");
-        assert!(OPERATIONS.is_sorted());
     }
 }

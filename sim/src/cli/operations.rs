@@ -1,0 +1,84 @@
+//! The calls of clients that a sweep must see done: every command of the engine, and every way to read.
+
+use serde::de::value::Error;
+use serde::de::{Deserialize, Deserializer, Error as _, Visitor};
+use std::collections::BTreeSet;
+use vestibule_engine::{DirectoryCommand, ShardCommand};
+
+/// The ways to read, as `Ask::name` calls them.
+const READS: [&str; 4] = ["LookUpAnywhere", "LookUpLinearizable", "ReadAnywhere", "ReadLinearizable"];
+
+/// Commands that are not made by clients whose calls are counted.
+const BY_OTHERS: &[&str] = &[
+    // By gateways, about those whom they hear.
+    "ReportPresence",
+    // By nodes, as time goes by.
+    "Tick",
+    // By gateways, before they serve.
+    "PutTokenKeys",
+    // By gateways, when somebody wants to see a pass.
+    "PutPassKeys",
+    // By operators, and by whoever follows their link.
+    "PutSignIn",
+    "TakeSignIn",
+    // By gateways, for organisers who plan a sale.
+    "PutDraft",
+    "PublishDraft",
+    "DropDraft",
+    "ScheduleAccessible",
+    "ScheduleOverlapping",
+    // By nodes, once all can follow.
+    "RaiseLevel",
+    // By nodes and the operator; what they come to is counted among the faults.
+    "RegisterNode",
+    "RetireNode",
+    "SetGroups",
+    "SetNodeState",
+    "SetPlacement",
+];
+
+/// The names of the calls that must be done at least once.
+pub(super) fn operations() -> BTreeSet<&'static str> {
+    let mut all = READS.to_vec();
+    ShardCommand::deserialize(Names(&mut all)).expect_err("it has nothing to give");
+    DirectoryCommand::deserialize(Names(&mut all)).expect_err("it has nothing to give");
+    all.into_iter().filter(|name| !BY_OTHERS.contains(name)).collect()
+}
+
+/// A deserializer without data, which collects the names of an enum's variants.
+struct Names<'a>(&'a mut Vec<&'static str>);
+
+impl<'de> Deserializer<'de> for Names<'_> {
+    type Error = Error;
+
+    fn deserialize_any<V: Visitor<'de>>(self, _: V) -> Result<V::Value, Error> {
+        Err(Error::custom("this is for enums"))
+    }
+
+    fn deserialize_enum<V: Visitor<'de>>(
+        self,
+        _: &'static str,
+        variants: &'static [&'static str],
+        _: V,
+    ) -> Result<V::Value, Error> {
+        self.0.extend(variants);
+        Err(Error::custom("there is none"))
+    }
+
+    serde::forward_to_deserialize_any! {
+        bool i8 i16 i32 i64 u8 u16 u32 u64 f32 f64 char str string bytes byte_buf option unit unit_struct
+        newtype_struct seq tuple tuple_struct map struct identifier ignored_any
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn commands_of_both_machines_and_reads_are_asked_for() {
+        let all = operations();
+        assert!(["HoldSeats", "CreateVenue", "ReadAnywhere"].iter().all(|name| all.contains(name)), "{all:?}");
+        assert!(all.len() >= 60 && !all.contains("Tick"), "{all:?}");
+    }
+}
