@@ -5,7 +5,7 @@
 //! as a test next to the faulty code.
 //!
 //! To add one, give a seed for everything that it leaves open, its options, and the fault of each second. [`Demands`]
-//! says what has to hold beside the invariants. `tests/seeds.rs` plays all.
+//! says what has to hold beside the invariants. `just long` plays all.
 
 use crate::kind::Kind;
 use crate::moment::Moment;

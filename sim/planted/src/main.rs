@@ -74,7 +74,7 @@ fn run_tests(words: &str) -> io::Result<bool> {
 fn run_simulator(arguments: &[String]) -> io::Result<bool> {
     let copy = Copy::make()?;
     // Built for a test of its package, with the features that `cargo test` has, so that what it depends on is not built anew.
-    if !copy.cargo(&["test", "--no-run", "--test", "seeds"]).status()?.success() {
+    if !copy.cargo(&["test", "--no-run", "--test", "sim"]).status()?.success() {
         return Ok(false);
     }
     let simulator = copy.root.join("target/debug/vestibule-sim");

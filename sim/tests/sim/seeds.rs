@@ -1,7 +1,7 @@
-//! All scenarios, and a seed played twice. The binary plays each in a process of its own.
+//! Scenarios, and a seed played twice. The binary plays each in a process of its own.
 
 use std::process::Command;
-use vestibule_sim::scenario::{SCENARIOS, Scenario};
+use vestibule_sim::scenario::SCENARIOS;
 
 fn sim(args: &[&str]) -> Result<(), String> {
     let output = Command::new(env!("CARGO_BIN_EXE_vestibule-sim")).args(args).output().expect("the binary starts");
@@ -21,10 +21,21 @@ fn one_seed_is_one_run() {
 }
 
 #[test]
-fn every_scenario_passes() {
-    let (even, odd): (Vec<_>, Vec<_>) = SCENARIOS.iter().enumerate().partition(|(index, _)| index % 2 == 0);
-    let play = |half: Vec<(usize, &Scenario)>| -> Vec<String> {
-        half.into_iter().filter_map(|(_, scenario)| sim(&["run", "--scenario", scenario.name]).err()).collect()
+fn failed_syncs_and_a_rolling_restart_pass() {
+    assert_pass(&["failed-sync", "rolling-restart"]);
+}
+
+#[test]
+#[ignore = "long: just long"]
+fn long_every_scenario_passes() {
+    assert_pass(&SCENARIOS.iter().map(|scenario| scenario.name).collect::<Vec<_>>());
+}
+
+/// Plays scenarios, two at a time.
+fn assert_pass(names: &[&str]) {
+    let (even, odd): (Vec<_>, Vec<_>) = names.iter().copied().enumerate().partition(|(index, _)| index % 2 == 0);
+    let play = |half: Vec<(usize, &str)>| -> Vec<String> {
+        half.into_iter().filter_map(|(_, name)| sim(&["run", "--scenario", name]).err()).collect()
     };
     let failed = std::thread::scope(|scope| {
         let beside = scope.spawn(|| play(odd));
