@@ -15,7 +15,7 @@ mod tests;
 use crate::kind::Kind;
 use crate::power::{Edge, End, Fuse, Pass, Power};
 use crate::tally::Tally;
-use file::FileState;
+use file::{FRAME_MAGIC, FRAMES_START, FileState, SECTOR_LEN};
 use futures::future::BoxFuture;
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{RngCore, SeedableRng};

@@ -19,7 +19,7 @@ pub struct Kept {
     released: BTreeSet<HoldId>,
     orders: BTreeMap<OrderId, (OrderSeen, Option<UserId>)>,
     /// Orders whose buyers were told that they are completed, or canceled.
-    settled: BTreeMap<OrderId, Seen>,
+    final_states: BTreeMap<OrderId, Seen>,
     payments: BTreeMap<(OrderId, PaymentId), PaymentStatus>,
     /// Holds that ended, by the log: released, expired or bought.
     ended: BTreeSet<HoldId>,
@@ -53,7 +53,7 @@ impl Kept {
                     return Err(format!("{} is {order:?} of {user:?}, and was {known:?} of {owner:?}", order.order));
                 }
                 if matches!(order.state, Seen::Completed | Seen::Canceled) {
-                    self.settled.insert(order.order, order.state);
+                    self.final_states.insert(order.order, order.state);
                 }
                 if let Said::Payment(payment, status, _) = said {
                     self.payments.insert((order.order, *payment), *status);
@@ -75,7 +75,7 @@ impl Kept {
         if seats.iter().any(|seat| !seen.seats.contains(seat)) || !is_refunded && seats.len() != seen.seats.len() {
             return Err(format!("{id} is for {seats:?}, and its buyer was told {:?}", seen.seats));
         }
-        match self.settled.get(&id) {
+        match self.final_states.get(&id) {
             Some(Seen::Completed) if order.state != OrderState::Completed && !is_refunded => {
                 return Err(format!("{id} was completed and is {} without a refund", order.state));
             }

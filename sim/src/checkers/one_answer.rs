@@ -35,7 +35,7 @@ fn is_done(said: &Said) -> bool {
 }
 
 /// Whether this answer is final.
-fn settles(deed: &Deed, said: &Said) -> bool {
+fn is_final(deed: &Deed, said: &Said) -> bool {
     match said {
         // An expired token says nothing about the request.
         Said::Refused(status, _) => {
@@ -64,7 +64,7 @@ impl OneAnswer {
         let known = all.iter().find(|(known, _)| known == deed);
         if let Some((_, first)) = known {
             let is_denied = matches!(said, Said::Refused(status, _) if *status != 401) && is_done(first);
-            if (settles(deed, said) || is_denied) && first != said {
+            if (is_final(deed, said) || is_denied) && first != said {
                 return Err(format!("the same under {key} was answered with {first:?}, then {said:?}"));
             }
             return Ok(());
@@ -74,7 +74,7 @@ impl OneAnswer {
         {
             return Err(format!("under {key} {other:?} was done ({first:?}), then {deed:?} ({said:?})"));
         }
-        if settles(deed, said) {
+        if is_final(deed, said) {
             all.push((deed.clone(), said.clone()));
         }
         Ok(())
