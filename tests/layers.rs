@@ -62,6 +62,7 @@ fn what_is_wrong_is_told() {
         [
             "gone is in layers.txt, but is no module",
             "low uses high/B: high stands above low",
+            "low uses high/b: high stands above low",
             "stray is not in layers.txt"
         ]
     );
