@@ -98,9 +98,12 @@ fn variants_are_numbered_as_in_version_1() {
         let name = std::any::type_name::<T>().rsplit("::").next().unwrap_or_default();
         (0..).zip(variants::<T>()).map(|(number, variant)| format!("{name} {number} = {variant}")).collect()
     }
+    let fixture = include_str!("../tests/fixtures/variants-v1.txt");
+    // The number of a command is also part of its golden line, so a new command needs no line here.
+    let listed = |lines: Vec<String>| lines.into_iter().filter(|line| fixture.lines().any(|it| it == line)).collect();
     let lines = [
         numbered::<DirectoryAnswer>(),
-        numbered::<DirectoryCommand>(),
+        listed(numbered::<DirectoryCommand>()),
         numbered::<DirectoryQuery>(),
         numbered::<Event>(),
         numbered::<HoldAnswer>(),
@@ -117,12 +120,12 @@ fn variants_are_numbered_as_in_version_1() {
         numbered::<SeatChoice>(),
         numbered::<SeatState>(),
         numbered::<ShardAnswer>(),
-        numbered::<ShardCommand>(),
+        listed(numbered::<ShardCommand>()),
         numbered::<ShardQuery>(),
         numbered::<ShowtimeState>(),
         numbered::<TicketState>(),
     ];
-    check("variants-v1.txt", include_str!("../tests/fixtures/variants-v1.txt"), &lines.concat());
+    check("variants-v1.txt", fixture, &lines.concat());
 }
 
 #[test]

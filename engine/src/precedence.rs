@@ -64,6 +64,28 @@ pub(crate) fn variants<T: DeserializeOwned>() -> &'static [&'static str] {
     names.0
 }
 
+/// Entries with the names of their commands, in the order of the commands' enumeration. Each must have exactly one.
+pub(crate) fn in_order<E, C: Debug + DeserializeOwned>(
+    entries: impl Iterator<Item = E>,
+    command: fn(&E) -> &C,
+) -> Vec<(&'static str, E)> {
+    let mut left: Vec<E> = entries.collect();
+    let take = |&name: &&'static str| {
+        let at = left.iter().position(|entry| name_of(command(entry)) == name);
+        (name, left.remove(at.unwrap_or_else(|| panic!("{name} has no entry in tests/commands"))))
+    };
+    let named = variants::<C>().iter().map(take).collect();
+    assert!(left.is_empty(), "{:?} has a second entry", command(&left[0]));
+    named
+}
+
+/// Samples in the order of their turns.
+pub(crate) fn in_turn<'a, C: Clone + 'a>(samples: impl Iterator<Item = &'a (u32, C)>) -> Vec<C> {
+    let mut samples: Vec<_> = samples.collect();
+    samples.sort_by_key(|(turn, _)| turn);
+    samples.into_iter().map(|(_, command)| command.clone()).collect()
+}
+
 /// A deserializer that takes the names of a type's variants, and then fails.
 #[derive(Default)]
 struct Names(&'static [&'static str]);

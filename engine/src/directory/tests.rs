@@ -3,10 +3,11 @@
 mod audits;
 mod catalogue;
 mod cluster;
+pub(super) mod commands;
 mod coverage;
 mod drafts;
 mod equal;
-pub(super) mod golden;
+mod golden;
 mod group;
 mod growth;
 mod looks;

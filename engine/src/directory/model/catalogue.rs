@@ -49,6 +49,25 @@ pub(super) fn check_each_price(prices: &[Money]) -> Result<(), Refusal> {
 }
 
 impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_catalogue(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
+        let result = match command {
+            DirectoryCommand::CreateOrganisation(ask) => self.create_organisation(ask),
+            DirectoryCommand::CreateVenue(ask) => self.create_venue(ask),
+            DirectoryCommand::CreateEvent(ask) => self.create_event(ask),
+            DirectoryCommand::UpdateEvent(ask) => self.update_event(ask),
+            DirectoryCommand::DeleteEvent(ask) => self.delete_event(ask),
+            DirectoryCommand::ScheduleShowtime(ask) => self.schedule_showtime(ask, &Said::default()),
+            DirectoryCommand::ActivateShowtime(ask) => self.activate_showtime(ask),
+            DirectoryCommand::ArchiveShowtime(ask) => self.archive_showtime(ask),
+            DirectoryCommand::UpdateOrganisation(ask) => self.update_organisation(ask),
+            DirectoryCommand::UpdateVenue(ask) => self.update_venue(ask),
+            DirectoryCommand::DescribeVenue(ask) => self.describe_venue(ask),
+            _ => return Ok(None),
+        };
+        result.map(Some)
+    }
+
     pub(super) fn organisation(&self, id: OrganisationId) -> Result<&OrganisationRecord, Refusal> {
         self.organisations.get(place(id.0)).ok_or(Refusal::NoSuchOrganisation)
     }
@@ -284,7 +303,7 @@ impl Model {
         Ok(Outcome::ShowtimeStored { showtime: Box::new(self.showtimes[index].clone()) })
     }
 
-    pub(super) fn venue(&self, id: VenueId) -> Option<&ModelVenue> {
+    pub(in crate::directory) fn venue(&self, id: VenueId) -> Option<&ModelVenue> {
         self.venues.get(place(id.0))
     }
 

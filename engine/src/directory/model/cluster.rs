@@ -12,6 +12,22 @@ fn check_key(key: &TokenKey) -> Result<(), Refusal> {
 }
 
 impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_cluster(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
+        let result = match command {
+            DirectoryCommand::SetGroups(ask) => self.set_groups(ask),
+            DirectoryCommand::PutTokenKeys(ask) => self.put_token_keys(ask),
+            DirectoryCommand::RegisterNode(ask) => self.register_node(ask),
+            DirectoryCommand::SetNodeState(ask) => self.set_node_state(ask),
+            DirectoryCommand::SetPlacement(ask) => self.set_placement(ask),
+            DirectoryCommand::RotateTokenKey(ask) => self.rotate_token_key(ask),
+            DirectoryCommand::RetireNode(ask) => self.retire_node(ask),
+            DirectoryCommand::PutPassKeys(ask) => self.put_pass_keys(ask),
+            _ => return Ok(None),
+        };
+        result.map(Some)
+    }
+
     pub(super) fn set_groups(&mut self, ask: &SetGroups) -> Result<Outcome, Refusal> {
         if ask.count == 0 || ask.count > 1_024 {
             return Err(bounds("count", format!("{} is not between 1 and 1024", ask.count)));

@@ -6,6 +6,18 @@ use super::{Model, bounds, check_len, check_room, check_version};
 use crate::*;
 
 impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_drafts(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
+        let result = match command {
+            DirectoryCommand::PutDraft(ask) => self.put_draft(ask),
+            DirectoryCommand::PublishDraft(ask) => self.publish_draft(ask, &Said::default()),
+            DirectoryCommand::DropDraft(ask) => self.drop_draft(ask),
+            DirectoryCommand::ScheduleAccessible(ask) => self.schedule_accessible(ask),
+            _ => return Ok(None),
+        };
+        result.map(Some)
+    }
+
     pub(super) fn put_draft(&mut self, ask: &PutDraft) -> Result<Outcome, Refusal> {
         check_len("plan", &ask.plan, 1, 65_536)?;
         let is_it = |draft: &&DraftRecord| Some(draft.showtime) == ask.draft && draft.organisation == ask.organisation;

@@ -69,6 +69,20 @@ fn is_same(one: &DirectoryCommand, other: &DirectoryCommand) -> bool {
 }
 
 impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_group(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
+        let result = match command {
+            DirectoryCommand::Tick => Ok(Outcome::Done),
+            DirectoryCommand::SetLimits(ask) => self.set_limits(ask),
+            DirectoryCommand::RegisterSink(ask) => self.register_sink(ask),
+            DirectoryCommand::AcknowledgeEvents(ask) => self.acknowledge_events(ask),
+            DirectoryCommand::RemoveSink(ask) => self.remove_sink(ask),
+            DirectoryCommand::RaiseLevel(ask) => self.raise_level(ask),
+            _ => return Ok(None),
+        };
+        result.map(Some)
+    }
+
     /// The remembered reply to a request that was answered before.
     pub(super) fn answer_again(&self, envelope: &Envelope<DirectoryCommand>) -> Option<Reply> {
         let index = self.answered.iter().rposition(|known| Some(known.id) == envelope.request)?;
@@ -206,7 +220,7 @@ impl Model {
         Ok(Outcome::Done)
     }
 
-    pub(super) fn last_sequence(&self) -> Sequence {
+    pub(in crate::directory) fn last_sequence(&self) -> Sequence {
         self.records.len() as u64
     }
 

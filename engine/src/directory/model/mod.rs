@@ -3,7 +3,7 @@
 //! machine must equal those of the model.
 //!
 //! The commands are sorted by topic into [`catalogue`], [`drafts`], [`overlap`], [`people`], [`cluster`] and [`group`]. In tests,
-//! `answers` answers queries, and `random` plays the random commands of `commands` to machine and model side by side.
+//! `answers` answers queries, and `random` plays random commands to machine and model side by side.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
 #![cfg_attr(not(test), allow(dead_code, reason = "tests look at the rest of it"))]
@@ -12,8 +12,6 @@
 mod answers;
 mod catalogue;
 mod cluster;
-#[cfg(test)]
-mod commands;
 mod drafts;
 mod group;
 mod overlap;
@@ -24,15 +22,14 @@ mod random;
 use crate::bounds::Bounds;
 use crate::*;
 use group::{Answered, ModelSink};
-use overlap::Said;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// A venue with every layout that it ever had: version n is at index n - 1.
 #[derive(Debug, Clone)]
-struct ModelVenue {
-    record: VenueRecord,
+pub(super) struct ModelVenue {
+    pub(super) record: VenueRecord,
     maps: Vec<Arc<SeatMap>>,
     time_zone: Option<String>,
 }
@@ -62,20 +59,20 @@ impl crate::model::Model for Model {
 pub struct Model {
     /// Those of the machine that it is held against.
     bounds: Bounds,
-    now: Timestamp,
-    groups: u32,
-    keys: Vec<TokenKey>,
-    keys_version: u64,
+    pub(super) now: Timestamp,
+    pub(super) groups: u32,
+    pub(super) keys: Vec<TokenKey>,
+    pub(super) keys_version: u64,
     pass_keys: Vec<PassKey>,
-    sign_ins: BTreeMap<u128, PutSignIn>,
+    pub(super) sign_ins: BTreeMap<u128, PutSignIn>,
     /// Organisations and venues are never removed: number n is at index n - 1.
-    organisations: Vec<OrganisationRecord>,
-    venues: Vec<ModelVenue>,
-    events: BTreeMap<EventId, EventEntry>,
+    pub(super) organisations: Vec<OrganisationRecord>,
+    pub(super) venues: Vec<ModelVenue>,
+    pub(super) events: BTreeMap<EventId, EventEntry>,
     /// The number of the event made last, removed or not.
-    events_made: u64,
-    showtimes: Vec<ShowtimeRecord>,
-    drafts: Vec<DraftRecord>,
+    pub(super) events_made: u64,
+    pub(super) showtimes: Vec<ShowtimeRecord>,
+    pub(super) drafts: Vec<DraftRecord>,
     /// The hours of every showtime that was scheduled with them, active or not.
     accessible_hours: BTreeMap<ShowtimeId, u32>,
     originals: BTreeMap<ShowtimeId, ShowtimeId>,
@@ -83,9 +80,9 @@ pub struct Model {
     successors: Vec<(ShowtimeId, ShowtimeId)>,
     /// New showtimes get higher numbers than this.
     showtimes_made: u64,
-    users: Vec<UserRecord>,
-    nodes: BTreeMap<NodeNumber, NodeRecord>,
-    placements: BTreeMap<GroupId, PlacementRecord>,
+    pub(super) users: Vec<UserRecord>,
+    pub(super) nodes: BTreeMap<NodeNumber, NodeRecord>,
+    pub(super) placements: BTreeMap<GroupId, PlacementRecord>,
     /// Remembered requests, oldest first.
     answered: Vec<Answered>,
     limits: [u64; 5],
@@ -198,44 +195,16 @@ impl Model {
     }
 
     fn execute(&mut self, command: &DirectoryCommand) -> Result<Outcome, Refusal> {
-        match command {
-            DirectoryCommand::Tick => Ok(Outcome::Done),
-            DirectoryCommand::SetGroups(ask) => self.set_groups(ask),
-            DirectoryCommand::PutTokenKeys(ask) => self.put_token_keys(ask),
-            DirectoryCommand::CreateOrganisation(ask) => self.create_organisation(ask),
-            DirectoryCommand::CreateVenue(ask) => self.create_venue(ask),
-            DirectoryCommand::CreateEvent(ask) => self.create_event(ask),
-            DirectoryCommand::UpdateEvent(ask) => self.update_event(ask),
-            DirectoryCommand::DeleteEvent(ask) => self.delete_event(ask),
-            DirectoryCommand::ScheduleShowtime(ask) => self.schedule_showtime(ask, &Said::default()),
-            DirectoryCommand::ActivateShowtime(ask) => self.activate_showtime(ask),
-            DirectoryCommand::ArchiveShowtime(ask) => self.archive_showtime(ask),
-            DirectoryCommand::UpdateOrganisation(ask) => self.update_organisation(ask),
-            DirectoryCommand::UpdateVenue(ask) => self.update_venue(ask),
-            DirectoryCommand::CreateUser(ask) => self.create_user(ask),
-            DirectoryCommand::UpdateUser(ask) => self.update_user(ask),
-            DirectoryCommand::GrantRole(ask) => self.grant_role(ask),
-            DirectoryCommand::RevokeRole(ask) => self.revoke_role(ask),
-            DirectoryCommand::RegisterNode(ask) => self.register_node(ask),
-            DirectoryCommand::SetNodeState(ask) => self.set_node_state(ask),
-            DirectoryCommand::SetPlacement(ask) => self.set_placement(ask),
-            DirectoryCommand::RotateTokenKey(ask) => self.rotate_token_key(ask),
-            DirectoryCommand::SetLimits(ask) => self.set_limits(ask),
-            DirectoryCommand::RegisterSink(ask) => self.register_sink(ask),
-            DirectoryCommand::AcknowledgeEvents(ask) => self.acknowledge_events(ask),
-            DirectoryCommand::RemoveSink(ask) => self.remove_sink(ask),
-            DirectoryCommand::RetireNode(ask) => self.retire_node(ask),
-            DirectoryCommand::RaiseLevel(ask) => self.raise_level(ask),
-            DirectoryCommand::DescribeVenue(ask) => self.describe_venue(ask),
-            DirectoryCommand::PutPassKeys(ask) => self.put_pass_keys(ask),
-            DirectoryCommand::PutSignIn(ask) => self.put_sign_in(ask),
-            DirectoryCommand::TakeSignIn(ask) => self.take_sign_in(ask),
-            DirectoryCommand::PutDraft(ask) => self.put_draft(ask),
-            DirectoryCommand::PublishDraft(ask) => self.publish_draft(ask, &Said::default()),
-            DirectoryCommand::DropDraft(ask) => self.drop_draft(ask),
-            DirectoryCommand::ScheduleAccessible(ask) => self.schedule_accessible(ask),
-            DirectoryCommand::ScheduleOverlapping(ask) => self.schedule_overlapping(ask),
-        }
+        let topics = [
+            Self::execute_group,
+            Self::execute_cluster,
+            Self::execute_catalogue,
+            Self::execute_people,
+            Self::execute_drafts,
+            Self::execute_overlap,
+        ];
+        let result = topics.iter().find_map(|execute| execute(self, command).transpose());
+        result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))
     }
 
     /// Records an event and links it to the one before.

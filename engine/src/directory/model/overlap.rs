@@ -17,8 +17,17 @@ fn between(one: Timestamp, other: Timestamp) -> u64 {
 }
 
 impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_overlap(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
+        let result = match command {
+            DirectoryCommand::ScheduleOverlapping(ask) => self.schedule_overlapping(ask),
+            _ => return Ok(None),
+        };
+        result.map(Some)
+    }
+
     /// The showtimes that a venue has less than an hour before or after one of these times.
-    pub(super) fn at_that_time(&self, venue: VenueId, starts: &[Timestamp]) -> Vec<ShowtimeRecord> {
+    pub(in crate::directory) fn at_that_time(&self, venue: VenueId, starts: &[Timestamp]) -> Vec<ShowtimeRecord> {
         let mut found = self.showtimes.clone();
         found.retain(|record| record.venue == venue && record.state != ShowtimeState::Archived);
         found.retain(|record| starts.iter().any(|start| between(*start, record.starts_at) < 3_600_000));

@@ -18,6 +18,20 @@ fn check_email(email: &str) -> Result<(), Refusal> {
 }
 
 impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_people(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
+        let result = match command {
+            DirectoryCommand::CreateUser(ask) => self.create_user(ask),
+            DirectoryCommand::UpdateUser(ask) => self.update_user(ask),
+            DirectoryCommand::GrantRole(ask) => self.grant_role(ask),
+            DirectoryCommand::RevokeRole(ask) => self.revoke_role(ask),
+            DirectoryCommand::PutSignIn(ask) => self.put_sign_in(ask),
+            DirectoryCommand::TakeSignIn(ask) => self.take_sign_in(ask),
+            _ => return Ok(None),
+        };
+        result.map(Some)
+    }
+
     fn find_user(&self, id: UserId) -> Result<usize, Refusal> {
         self.users.iter().position(|user| user.user == id).ok_or(Refusal::NoSuchUser)
     }

@@ -5,10 +5,9 @@
 //! and the commands since: it must be the same to the byte, and goes on.
 
 use super::Model;
-use super::commands::command;
 use crate::bounds::Bounds;
 use crate::dice::Dice;
-use crate::directory::tests::{golden, load, precedence};
+use crate::directory::tests::{commands, load, precedence};
 use crate::precedence::{name_of, variants};
 use crate::*;
 use std::collections::{BTreeMap, BTreeSet};
@@ -264,7 +263,7 @@ struct Maker {
 impl Maker {
     fn new(seed: u64, is_long: bool) -> Self {
         let mut dice = Dice::new(seed);
-        let samples = golden::samples();
+        let samples = commands::samples();
         let mut kinds = samples.clone();
         for _ in 0..dice.below(5) {
             let liked = dice.pick(&samples);
@@ -329,7 +328,7 @@ impl Maker {
             _ => dice.below(100_000_000) * u64::from(dice.one_in(8)),
         };
         let like = &self.kinds[dice.below(self.kinds.len() as u64) as usize];
-        let fresh = command(like, dice, model);
+        let fresh = commands::random(like, dice, model);
         let request = dice.one_in(2).then(|| RequestId(u128::from(dice.below(1 << 40))));
         // Sometimes a request is retried: unchanged, with new random values, or with another body.
         let earlier = dice.below(self.made.len().max(1) as u64) as usize;

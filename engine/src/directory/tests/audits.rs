@@ -1,6 +1,6 @@
 //! The audit notices every kind of damage: each part of a directory is changed once.
 
-use super::golden::samples;
+use super::commands::samples;
 use super::*;
 
 /// Something of everything: two showtimes of an event, a venue with an older layout, users with roles, placed nodes.

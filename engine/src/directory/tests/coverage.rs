@@ -1,11 +1,10 @@
 //! Every command of the directory is in some transcript, and so is every reason to refuse it.
 //!
-//! The match over the commands does not compile until a new one is added to it. The reasons come from the table of
-//! precedence.
+//! The commands and the reasons come from the list in `commands`.
 
-use super::{golden, precedence};
-use crate::DirectoryCommand;
-use crate::precedence::{name_of, variants};
+use super::commands::ENTRIES;
+use super::precedence;
+use crate::precedence::name_of;
 use crate::transcript::{is_told, lines, refusals};
 use std::collections::BTreeMap;
 
@@ -18,52 +17,9 @@ const TRANSCRIPTS: [&str; 6] = [
     include_str!("people.rs"),
 ];
 
-fn verb(command: &DirectoryCommand) -> &'static str {
-    match command {
-        DirectoryCommand::Tick => "tick",
-        DirectoryCommand::SetGroups(_) => "groups",
-        DirectoryCommand::PutTokenKeys(_) => "install",
-        DirectoryCommand::CreateOrganisation(_) => "found",
-        DirectoryCommand::CreateVenue(_) => "build",
-        DirectoryCommand::CreateEvent(_) => "announce",
-        DirectoryCommand::UpdateEvent(_) => "edit",
-        DirectoryCommand::DeleteEvent(_) => "delete",
-        DirectoryCommand::ScheduleShowtime(_) => "schedule",
-        DirectoryCommand::ActivateShowtime(_) => "activate",
-        DirectoryCommand::ArchiveShowtime(_) => "archive",
-        DirectoryCommand::UpdateOrganisation(_) => "rename",
-        DirectoryCommand::UpdateVenue(_) => "rebuild",
-        DirectoryCommand::CreateUser(_) => "enrol",
-        DirectoryCommand::UpdateUser(_) => "change",
-        DirectoryCommand::GrantRole(_) => "grant",
-        DirectoryCommand::RevokeRole(_) => "revoke",
-        DirectoryCommand::RegisterNode(_) => "register",
-        DirectoryCommand::SetNodeState(_) => "turn",
-        DirectoryCommand::SetPlacement(_) => "place",
-        DirectoryCommand::RotateTokenKey(_) => "rotate",
-        DirectoryCommand::SetLimits(_) => "limits",
-        DirectoryCommand::RegisterSink(_) => "follow",
-        DirectoryCommand::AcknowledgeEvents(_) => "acknowledge",
-        DirectoryCommand::RemoveSink(_) => "unfollow",
-        DirectoryCommand::RetireNode(_) => "retire",
-        DirectoryCommand::RaiseLevel(_) => "raise",
-        DirectoryCommand::DescribeVenue(_) => "describe",
-        DirectoryCommand::PutPassKeys(_) => "stamp",
-        DirectoryCommand::PutSignIn(_) => "invite",
-        DirectoryCommand::TakeSignIn(_) => "enter",
-        DirectoryCommand::PutDraft(_) => "draft",
-        DirectoryCommand::PublishDraft(_) => "publish",
-        DirectoryCommand::DropDraft(_) => "drop",
-        DirectoryCommand::ScheduleAccessible(_) => "reserve",
-        DirectoryCommand::ScheduleOverlapping(_) => "overlap",
-    }
-}
-
 /// Verbs by the name of their command.
 fn verbs() -> BTreeMap<String, &'static str> {
-    let verbs: BTreeMap<_, _> = golden::samples().iter().map(|command| (name_of(command), verb(command))).collect();
-    assert_eq!(verbs.len(), variants::<DirectoryCommand>().len(), "a command is missing among the samples");
-    verbs
+    ENTRIES.iter().map(|(name, entry)| ((*name).to_owned(), entry.verb)).collect()
 }
 
 /// The answers that a command gets in any transcript.

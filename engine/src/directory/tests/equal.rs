@@ -1,12 +1,12 @@
 //! Two directories that apply the same log are equal, byte for byte.
 
-use super::golden;
+use super::commands;
 use crate::*;
 
 #[test]
 fn neither_seeds_nor_cuts_show() {
     // Every command, and then every command again.
-    let log = || (1..).map(RequestId).zip(golden::samples());
+    let log = || (1..).map(RequestId).zip(commands::samples());
     let log: Vec<_> =
         log().chain(log()).map(|(request, command)| Envelope { request: Some(request), command }).collect();
     let play = |batch_max: usize| {

@@ -3,7 +3,7 @@
 //! A line is `time verb words…`; `c*N` in a word is N times the letter c. After every line the directory is audited,
 //! rebuilt from its rows, and its drained rows are compared with all its rows.
 
-use super::{ADMIN, load, map, new_map};
+use super::{commands, load, map, new_map};
 use crate::bounds::Bounds;
 use crate::*;
 use expect_test::Expect;
@@ -18,8 +18,8 @@ pub(super) struct World {
 }
 
 /// The words of a line after its verb: `name=value` ones are options.
-struct Words {
-    plain: Vec<String>,
+pub(super) struct Words {
+    pub(super) plain: Vec<String>,
     options: Vec<(String, String)>,
 }
 
@@ -35,29 +35,57 @@ impl Words {
         parsed
     }
 
-    fn option(&self, name: &str) -> Option<String> {
+    pub(super) fn option(&self, name: &str) -> Option<String> {
         self.options.iter().find(|(other, _)| other == name).map(|(_, value)| value.clone())
     }
 
-    fn all(&self, name: &str) -> Vec<String> {
+    pub(super) fn all(&self, name: &str) -> Vec<String> {
         self.options.iter().filter(|(other, _)| other == name).map(|(_, value)| value.clone()).collect()
     }
 
-    fn number<T: std::str::FromStr>(&self, name: &str) -> Option<T> {
+    pub(super) fn number<T: std::str::FromStr>(&self, name: &str) -> Option<T> {
         self.option(name).map(|value| value.parse().unwrap_or_else(|_| panic!("{name}={value} is no number")))
     }
 
     /// The number in the first word of this shape: `org2` with `org` is 2.
-    fn id(&self, prefix: &str) -> u64 {
+    pub(super) fn id(&self, prefix: &str) -> u64 {
         self.find_id(prefix).unwrap_or_else(|| panic!("a word like {prefix}1 is missing"))
     }
 
-    fn find_id(&self, prefix: &str) -> Option<u64> {
+    pub(super) fn find_id(&self, prefix: &str) -> Option<u64> {
         self.plain.iter().find_map(|word| word.strip_prefix(prefix)?.parse().ok())
     }
 
-    fn name(&self) -> String {
+    pub(super) fn name(&self) -> String {
         self.plain.first().cloned().unwrap_or_default()
+    }
+
+    pub(super) fn version(&self) -> Option<u64> {
+        self.number("version")
+    }
+
+    pub(super) fn event(&self) -> EventId {
+        EventId(self.id("event"))
+    }
+
+    pub(super) fn venue(&self) -> VenueId {
+        VenueId(self.id("venue"))
+    }
+
+    pub(super) fn organisation(&self) -> OrganisationId {
+        OrganisationId(self.id("org"))
+    }
+
+    pub(super) fn user(&self) -> UserId {
+        user_id(&self.name())
+    }
+
+    pub(super) fn node(&self) -> NodeNumber {
+        NodeNumber(self.id("n"))
+    }
+
+    pub(super) fn nodes(&self) -> Vec<NodeNumber> {
+        self.plain.iter().filter_map(|word| word.strip_prefix('n')?.parse().ok()).map(NodeNumber).collect()
     }
 }
 
@@ -75,7 +103,7 @@ fn user_name(user: UserId) -> String {
     user.0.to_be_bytes().into_iter().skip_while(|&byte| byte == 0).map(char::from).collect()
 }
 
-fn millis(text: &str) -> u64 {
+pub(super) fn millis(text: &str) -> u64 {
     match text.strip_suffix('s') {
         Some(secs) => secs.parse::<u64>().unwrap() * 1_000,
         None => text.parse().unwrap(),
@@ -83,7 +111,7 @@ fn millis(text: &str) -> u64 {
 }
 
 /// `hall` has 10 places, `hall5` 5 more on a balcony, `none` has nothing.
-fn layout(name: &str) -> Arc<SeatMap> {
+pub(super) fn layout(name: &str) -> Arc<SeatMap> {
     match name.strip_prefix("hall") {
         None => Arc::new(SeatMap { name: name.into(), categories: vec![], sections: vec![], areas: vec![] }),
         Some("") => map(),
@@ -92,7 +120,7 @@ fn layout(name: &str) -> Arc<SeatMap> {
 }
 
 /// `r1/rs256`, or `r1/rs256/` with an empty key.
-fn key(text: &str) -> TokenKey {
+pub(super) fn key(text: &str) -> TokenKey {
     let mut parts = text.split('/');
     let (kid, algorithm) = (parts.next().unwrap_or_default(), parts.next());
     let algorithm = match algorithm {
@@ -104,262 +132,21 @@ fn key(text: &str) -> TokenKey {
     TokenKey { kid: spell_out(kid), algorithm, der, created_at: Timestamp(1) }
 }
 
-fn role(text: &str) -> Role {
+pub(super) fn role(text: &str) -> Role {
     let roles = [Role::Guest, Role::Customer, Role::Staff, Role::Organizer, Role::Admin];
     roles.into_iter().find(|role| role.as_str() == text).unwrap_or_else(|| panic!("no such role: {text}"))
 }
 
-fn state(text: &str) -> NodeState {
+pub(super) fn state(text: &str) -> NodeState {
     let states = [NodeState::Active, NodeState::Draining, NodeState::Leaving, NodeState::Removed];
     states.into_iter().find(|state| state.as_str() == text).unwrap_or_else(|| panic!("no such state: {text}"))
 }
 
 /// `g2/3`: the third showtime, in the second group.
-fn showtime_id(text: &str) -> ShowtimeId {
+pub(super) fn showtime_id(text: &str) -> ShowtimeId {
     let (group, counter) =
         text.strip_prefix('g').and_then(|text| text.split_once('/')).expect("a showtime is like g1/1");
     ShowtimeId::new(GroupId(group.parse().unwrap()), counter.parse().unwrap())
-}
-
-/// The command of a line.
-fn command(verb: &str, words: &Words) -> DirectoryCommand {
-    let by = ADMIN;
-    let expected_version = words.number("version");
-    let event = || EventId(words.id("event"));
-    let venue = || VenueId(words.id("venue"));
-    let organisation = || OrganisationId(words.id("org"));
-    let user = || user_id(&words.name());
-    let node = || NodeNumber(words.id("n"));
-    let voters = |words: &Words| {
-        let numbers = words.plain.iter().filter_map(|word| word.strip_prefix('n')?.parse().ok());
-        numbers.map(NodeNumber).collect()
-    };
-    match verb {
-        "tick" => DirectoryCommand::Tick,
-        "groups" => DirectoryCommand::SetGroups(SetGroups { expected_version, count: words.name().parse().unwrap() }),
-        "install" => {
-            DirectoryCommand::PutTokenKeys(PutTokenKeys { keys: words.plain.iter().map(|word| key(word)).collect() })
-        }
-        // `invite u1 organizer org1 7 ends=5s`: lets a person sign in with the secret 7. `enter 7`: signs in.
-        "invite" => DirectoryCommand::PutSignIn(PutSignIn {
-            secret_hash: words.number("secret").unwrap_or(7),
-            user: user(),
-            role: role(&words.option("role").unwrap_or("organizer".into())),
-            organisation: words.number("org").map(OrganisationId),
-            ends_at: Timestamp(words.option("ends").map_or(5_000, |text| millis(&text))),
-        }),
-        "enter" => DirectoryCommand::TakeSignIn(TakeSignIn { secret_hash: words.name().parse().unwrap() }),
-        "stamp" => {
-            // `stamp 1/a 2/b`: the keys of two numbers, each a letter.
-            let keys = words.plain.iter().map(|word| {
-                let (number, letter) = word.split_once('/').expect("a pass key is like 1/a");
-                PassKey { number: number.parse().unwrap(), seed: [letter.as_bytes()[0]; 32], created_at: Timestamp(1) }
-            });
-            DirectoryCommand::PutPassKeys(PutPassKeys { keys: keys.collect() })
-        }
-        "rotate" => DirectoryCommand::RotateTokenKey(RotateTokenKey {
-            expected_version,
-            add: words.option("add").map(|text| key(&text)),
-            retire: words.option("retire"),
-        }),
-        "found" => DirectoryCommand::CreateOrganisation(CreateOrganisation { by, name: words.name() }),
-        "rename" => DirectoryCommand::UpdateOrganisation(UpdateOrganisation {
-            by,
-            organisation: organisation(),
-            expected_version,
-            name: words.option("name").unwrap_or_default(),
-        }),
-        "build" => DirectoryCommand::CreateVenue(CreateVenue {
-            by,
-            organisation: organisation(),
-            name: words.option("name").unwrap_or("Hall".into()),
-            city: words.option("city").unwrap_or_default(),
-            country: words.option("country").unwrap_or_default(),
-            map: layout(&words.option("map").unwrap_or("hall".into())),
-        }),
-        "rebuild" => DirectoryCommand::UpdateVenue(UpdateVenue {
-            by,
-            venue: venue(),
-            expected_version,
-            name: words.option("name"),
-            city: words.option("city"),
-            country: words.option("country"),
-            map: words.option("map").map(|name| layout(&name)),
-        }),
-        "describe" => DirectoryCommand::DescribeVenue(DescribeVenue {
-            by,
-            venue: venue(),
-            time_zone: words.option("zone").unwrap_or_default(),
-        }),
-        "announce" => DirectoryCommand::CreateEvent(CreateEvent {
-            by,
-            organisation: organisation(),
-            details: EventDetails {
-                title: words.option("title").unwrap_or_default(),
-                description: words.option("description").unwrap_or_default(),
-                category: words.option("category").unwrap_or_default(),
-                city: words.option("city").unwrap_or_default(),
-                performers: words.all("performer"),
-            },
-        }),
-        "edit" => DirectoryCommand::UpdateEvent(UpdateEvent {
-            by,
-            event: event(),
-            expected_version,
-            title: words.option("title"),
-            description: words.option("description"),
-            category: words.option("category"),
-            city: words.option("city"),
-            performers: Some(words.all("performer")).filter(|performers| !performers.is_empty()),
-        }),
-        "delete" => DirectoryCommand::DeleteEvent(DeleteEvent { by, event: event(), expected_version }),
-        "schedule" => {
-            let mut sale = Sale::default();
-            sale.admission.rate_per_minute = words.number("rate").unwrap_or(sale.admission.rate_per_minute);
-            let price = |amount: String| Money { amount: amount.parse().unwrap(), currency: Currency(*b"EUR") };
-            DirectoryCommand::ScheduleShowtime(ScheduleShowtime {
-                by,
-                event: event(),
-                venue: venue(),
-                seat_map_version: words.number("map"),
-                starts_at: Timestamp(words.option("starts").map_or(5_000, |text| millis(&text))),
-                prices: words.all("price").into_iter().map(price).collect(),
-                sale,
-                draw_secret: [words.number("secret").unwrap_or(1); 32],
-            })
-        }
-        // `draft org1 event1 plan=a` makes one, `draft org1 g1/2 plan=b` changes it.
-        "draft" => DirectoryCommand::PutDraft(PutDraft {
-            by,
-            organisation: organisation(),
-            draft: words.plain.iter().find(|word| word.contains('/')).map(|word| showtime_id(word)),
-            expected_version,
-            event: words.find_id("event").map(EventId),
-            plan: words.option("plan").unwrap_or("a".into()),
-        }),
-        // `publish g1/2 venue1 price=100 title=Aida at=5s at=9s`
-        "publish" => {
-            let date = |text: String| PlannedDate {
-                starts_at: Timestamp(millis(&text)),
-                sale: Sale::default(),
-                draw_secret: [words.number("secret").unwrap_or(1); 32],
-            };
-            let price = |amount: String| Money { amount: amount.parse().unwrap(), currency: Currency(*b"EUR") };
-            DirectoryCommand::PublishDraft(PublishDraft {
-                by,
-                draft: showtime_id(&words.name()),
-                expected_version,
-                event: words.option("title").map(|title| EventDetails { title, ..EventDetails::default() }),
-                venue: venue(),
-                seat_map_version: words.number("map"),
-                prices: words.all("price").into_iter().map(price).collect(),
-                dates: words.all("at").into_iter().map(date).collect(),
-            })
-        }
-        // `reserve g1/2 hours=24 …` is `publish g1/2 …` with hours, `reserve event1 hours=24 …` is `schedule event1 …`.
-        "reserve" => {
-            let is_draft = words.plain.iter().any(|word| word.contains('/'));
-            let planned = match command(if is_draft { "publish" } else { "schedule" }, words) {
-                DirectoryCommand::PublishDraft(ask) => Planned::Draft(ask),
-                DirectoryCommand::ScheduleShowtime(ask) => Planned::Showtime(ask),
-                other => unreachable!("{other:?} schedules nothing"),
-            };
-            let hours = words.number("hours").unwrap_or(24);
-            DirectoryCommand::ScheduleAccessible(ScheduleAccessible { hours, planned })
-        }
-        // `overlap event1 … beside=g1/1 replaces=g2/2` is `schedule event1 …`, and a draft is published in the same way.
-        "overlap" => {
-            let DirectoryCommand::ScheduleAccessible(ScheduleAccessible { planned, .. }) = command("reserve", words)
-            else {
-                unreachable!("another command")
-            };
-            let named = |name: &str| words.all(name).iter().map(|text| showtime_id(text)).collect();
-            let (beside, replaced, hours) = (named("beside"), named("replaces"), words.number("hours"));
-            DirectoryCommand::ScheduleOverlapping(ScheduleOverlapping {
-                beside,
-                replaced,
-                names_all: true,
-                original: None,
-                hours,
-                planned,
-            })
-        }
-        "drop" => DirectoryCommand::DropDraft(DropDraft { by, draft: showtime_id(&words.name()) }),
-        "activate" => {
-            let showtime = showtime_id(&words.name());
-            DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version })
-        }
-        "archive" => {
-            let showtime = showtime_id(&words.name());
-            DirectoryCommand::ArchiveShowtime(ArchiveShowtime { showtime, expected_version })
-        }
-        "enrol" => DirectoryCommand::CreateUser(CreateUser {
-            user: user(),
-            email: words.option("email").unwrap_or_else(|| format!("{}@example.org", words.name())),
-            password_hash: words.option("hash").unwrap_or_default(),
-            name: words.option("name").unwrap_or_default(),
-        }),
-        "change" => DirectoryCommand::UpdateUser(UpdateUser {
-            user: user(),
-            expected_version,
-            email: words.option("email"),
-            password_hash: words.option("hash"),
-            name: words.option("name"),
-            is_active: words.option("active").map(|text| text == "yes"),
-        }),
-        "grant" => DirectoryCommand::GrantRole(GrantRole {
-            by,
-            user: user(),
-            expected_version,
-            organisation: words.find_id("org").map(OrganisationId),
-            role: role(words.plain.last().expect("a role")),
-        }),
-        "revoke" => DirectoryCommand::RevokeRole(RevokeRole {
-            by,
-            user: user(),
-            expected_version,
-            organisation: words.find_id("org").map(OrganisationId),
-        }),
-        "register" => DirectoryCommand::RegisterNode(RegisterNode {
-            node: node(),
-            expected_version,
-            address: words.option("at").unwrap_or("a:1".into()),
-            incarnation: words.number("data").unwrap_or(1),
-        }),
-        "turn" => DirectoryCommand::SetNodeState(SetNodeState {
-            node: node(),
-            expected_version,
-            state: state(words.plain.last().expect("a state")),
-        }),
-        "place" => {
-            let group = GroupId(words.id("g") as u32);
-            DirectoryCommand::SetPlacement(SetPlacement { group, expected_version, voters: voters(words) })
-        }
-        "limits" => DirectoryCommand::SetLimits(SetLimits {
-            requests_max: words.number("requests"),
-            request_age_max: words.option("age").map(|text| Millis(millis(&text))),
-            event_age_min: words.option("events").map(|text| Millis(millis(&text))),
-            events_max: words.number("eventsmax"),
-            tickets_max: words.number("tickets"),
-        }),
-        "follow" => DirectoryCommand::RegisterSink(RegisterSink { sink: words.name() }),
-        "acknowledge" => {
-            let sequence = words.plain[1].parse().unwrap();
-            DirectoryCommand::AcknowledgeEvents(AcknowledgeEvents { sink: words.name(), sequence })
-        }
-        "retire" => DirectoryCommand::RetireNode(RetireNode {
-            node: node(),
-            expected_version,
-            state: state(words.plain.last().expect("a state")),
-            active_min: words.number("min").unwrap_or(0),
-        }),
-        "raise" => DirectoryCommand::RaiseLevel(RaiseLevel {
-            to: words.plain[0].parse().unwrap(),
-            history: words.number("history").unwrap_or(7),
-        }),
-        "unfollow" => DirectoryCommand::RemoveSink(RemoveSink { sink: words.name() }),
-        other => panic!("no such verb: {other}"),
-    }
 }
 
 fn show_showtime(record: &ShowtimeRecord) -> String {
@@ -544,7 +331,7 @@ impl World {
             }
             verb => {
                 let request = words.option("key").map(|key| RequestId(user_id(&key).0));
-                self.apply(at, request, command(verb, &words))
+                self.apply(at, request, commands::read(verb, &words))
             }
         }
     }

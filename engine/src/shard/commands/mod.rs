@@ -30,3 +30,57 @@ mod set_queue_message;
 mod size_area;
 mod unblock_seats;
 mod update_sale;
+
+use super::Shard;
+use crate::group_state::Events;
+use crate::{Outcome, Refusal, ShardCommand};
+
+impl Shard {
+    pub(super) fn dispatch(&mut self, command: &ShardCommand, events: &mut Events) -> Result<Outcome, Refusal> {
+        match command {
+            ShardCommand::Tick => Ok(Outcome::Done),
+            ShardCommand::CreateShowtime(ask) => self.create_showtime(ask, events),
+            ShardCommand::UpdateSale(ask) => self.update_sale(ask, events),
+            ShardCommand::OpenQueue(ask) => self.open_queue(ask, events),
+            ShardCommand::PauseQueue(ask) => self.pause_queue(ask, events),
+            ShardCommand::ResumeQueue(ask) => self.resume_queue(ask, events),
+            ShardCommand::CloseQueue(ask) => self.close_queue(ask, events),
+            ShardCommand::SetQueueMessage(ask) => self.set_queue_message(ask, events),
+            ShardCommand::JoinQueue(ask) => self.join_queue(ask, events),
+            ShardCommand::LeaveQueue(ask) => self.leave_queue(ask, events),
+            ShardCommand::ClaimAdmission(ask) => self.claim_admission(ask, events),
+            ShardCommand::HoldSeats(ask) => self.hold_seats(ask, events),
+            ShardCommand::ExtendHold(ask) => self.extend_hold(ask, events),
+            ShardCommand::ReleaseHold(ask) => self.release_hold(ask, events),
+            ShardCommand::PlaceOrder(ask) => self.place_order(ask, events),
+            ShardCommand::CancelOrder(ask) => self.cancel_order(ask, events),
+            ShardCommand::RecordPayment(ask) => self.record_payment(ask, events),
+            ShardCommand::RefundOrder(ask) => self.refund_order(ask, events),
+            ShardCommand::RecordRefund(ask) => self.record_refund(ask, events),
+            ShardCommand::BlockSeats(ask) => self.block_seats(ask, events),
+            ShardCommand::UnblockSeats(ask) => self.unblock_seats(ask, events),
+            ShardCommand::JoinWaitlist(ask) => self.join_waitlist(ask, events),
+            ShardCommand::LeaveWaitlist(ask) => self.leave_waitlist(ask, events),
+            ShardCommand::RecordBeacon(ask) => self.record_beacon(ask, events),
+            ShardCommand::SetLimits(ask) => self.state.set_limits(ask, events),
+            ShardCommand::RegisterSink(ask) => self.state.register_sink(ask),
+            ShardCommand::AcknowledgeEvents(ask) => self.state.acknowledge_events(ask),
+            ShardCommand::RemoveSink(ask) => self.state.remove_sink(ask),
+            ShardCommand::RaiseLevel(ask) => self.raise_level(ask),
+            ShardCommand::ChangeHold(ask) => self.change_hold(ask, events),
+            ShardCommand::BeginPayment(ask) => self.begin_payment(ask),
+            ShardCommand::GiveUpPayment(ask) => self.give_up_payment(ask),
+            ShardCommand::KeepAccessible(ask) => self.keep_accessible(ask),
+            ShardCommand::ReaddressOrder(ask) => self.readdress_order(ask),
+            ShardCommand::PlaceNamedOrder(ask) => self.place_named_order(ask, events),
+            ShardCommand::RenameOrder(ask) => self.rename_order(ask),
+            ShardCommand::RefundPart(ask) => self.refund_part(ask, events),
+            ShardCommand::AwaitOpening(ask) => self.await_opening(ask, events),
+            ShardCommand::ReportPresence(ask) => self.report_presence(ask),
+            ShardCommand::BlockFreeSeats(ask) => self.block_free_seats(ask, events),
+            ShardCommand::ExtendSession(ask) => self.extend_session(ask, events),
+            ShardCommand::CountAddresses(ask) => self.count_addresses(ask),
+            ShardCommand::SizeArea(ask) => self.size_area(ask, events),
+        }
+    }
+}

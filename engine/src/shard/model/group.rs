@@ -30,6 +30,24 @@ const PAGE: u64 = 256;
 const MEAN: u64 = 512;
 
 impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_group(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
+        let result = match command {
+            ShardCommand::Tick => Ok(Outcome::Done),
+            ShardCommand::SetLimits(ask) => self.set_limits(ask),
+            ShardCommand::RegisterSink(ask) => self.register_sink(ask),
+            ShardCommand::AcknowledgeEvents(ask) => self.acknowledge(ask),
+            ShardCommand::RaiseLevel(ask) => self.raise_level(ask),
+            ShardCommand::RemoveSink(ask) => {
+                check_len("sink", &ask.sink, 1, 100)?;
+                self.sinks.remove(&ask.sink);
+                Ok(Outcome::Done)
+            }
+            _ => return Ok(None),
+        };
+        result.map(Some)
+    }
+
     /// The remembered reply to a request that was answered before.
     pub(super) fn answer_again(&self, envelope: &Envelope<ShardCommand>) -> Option<Reply> {
         let id = envelope.request?;

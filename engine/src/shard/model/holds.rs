@@ -107,6 +107,28 @@ fn without_seats(one: &Places, other: &Places) -> Places {
 }
 
 impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_holds(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
+        let result = match command {
+            ShardCommand::HoldSeats(ask) => self.hold(ask),
+            ShardCommand::ExtendHold(ask) => self.extend(ask),
+            ShardCommand::ReleaseHold(ask) => {
+                if self.hold_of(ask.hold, ask.user)?.order.is_some() {
+                    return Err(Refusal::HoldHasOrder);
+                }
+                self.give_back(ask.hold);
+                Ok(Outcome::Done)
+            }
+            ShardCommand::BlockSeats(ask) => self.block(ask, true).map(|_| Outcome::Done),
+            ShardCommand::BlockFreeSeats(ask) => self.block(ask, false).map(|taken| Outcome::SeatsBlocked { taken }),
+            ShardCommand::UnblockSeats(ask) => self.unblock(ask),
+            ShardCommand::ChangeHold(ask) => self.change(ask),
+            ShardCommand::SizeArea(ask) => self.size_area(ask),
+            _ => return Ok(None),
+        };
+        result.map(Some)
+    }
+
     /// The state of a seat as everybody sees it.
     pub(crate) fn seat_state(&self, id: ShowtimeId, seat: SeatId) -> SeatState {
         if self.holds.values().any(|hold| hold.showtime == id && hold.places.seats.contains(&seat)) {

@@ -5,6 +5,15 @@ use super::{Model, bounds, size};
 use crate::*;
 
 impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_inside(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
+        let result = match command {
+            ShardCommand::ReportPresence(ask) => self.report_presence(ask),
+            _ => return Ok(None),
+        };
+        result.map(Some)
+    }
+
     /// Counts what is free for those in line, and who inside holds something.
     pub(super) fn look_at_seats(&mut self) {
         if self.level < 3 {

@@ -21,6 +21,15 @@ impl Show {
 }
 
 impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_late(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
+        let result = match command {
+            ShardCommand::ExtendSession(ask) => self.extend_session(ask),
+            _ => return Ok(None),
+        };
+        result.map(Some)
+    }
+
     /// Moves the end of a session to a time, or as far as it goes.
     fn prolong(&mut self, id: ShowtimeId, number: u64, wanted: Timestamp) {
         let show = self.show_mut(id);

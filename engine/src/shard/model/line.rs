@@ -5,6 +5,17 @@ use super::show::{At, CALL, Call, ModelTicket};
 use crate::*;
 
 impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_line(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
+        let result = match command {
+            ShardCommand::JoinQueue(ask) => self.join(ask),
+            ShardCommand::LeaveQueue(ask) => self.leave(ask),
+            ShardCommand::ClaimAdmission(ask) => self.claim(ask),
+            _ => return Ok(None),
+        };
+        result.map(Some)
+    }
+
     pub(super) fn join(&mut self, ask: &JoinQueue) -> Result<Outcome, Refusal> {
         let (id, now, level) = (ask.showtime, self.now, self.level);
         let show = self.show(id)?;

@@ -28,7 +28,7 @@ use sha2::{Digest, Sha256};
 pub(crate) use show::At;
 #[cfg(test)]
 pub(crate) use show::ModelTicket;
-use show::Show;
+pub(crate) use show::Show;
 use std::collections::{BTreeMap, BTreeSet};
 use waitlist::ModelEntry;
 
@@ -321,92 +321,17 @@ impl Model {
     }
 
     fn execute(&mut self, command: &ShardCommand) -> Result<Outcome, Refusal> {
-        match command {
-            ShardCommand::Tick => Ok(Outcome::Done),
-            ShardCommand::CreateShowtime(ask) => self.create(ask),
-            ShardCommand::UpdateSale(ask) => self.update_sale(ask),
-            ShardCommand::OpenQueue(ask) => self.open_now(ask.showtime),
-            ShardCommand::PauseQueue(ask) => {
-                self.switch(ask.showtime, QueueState::Open, QueueState::Paused, Event::QueuePaused)
-            }
-            ShardCommand::ResumeQueue(ask) => {
-                self.switch(ask.showtime, QueueState::Paused, QueueState::Open, Event::QueueResumed)
-            }
-            ShardCommand::CloseQueue(ask) => {
-                if self.show(ask.showtime)?.state != QueueState::Closed {
-                    self.close(ask.showtime);
-                }
-                Ok(Outcome::Done)
-            }
-            ShardCommand::SetQueueMessage(ask) => self.set_message(ask),
-            ShardCommand::RecordBeacon(ask) => self.record_beacon(ask),
-            ShardCommand::JoinQueue(ask) => self.join(ask),
-            ShardCommand::LeaveQueue(ask) => self.leave(ask),
-            ShardCommand::ClaimAdmission(ask) => self.claim(ask),
-            ShardCommand::HoldSeats(ask) => self.hold(ask),
-            ShardCommand::ExtendHold(ask) => self.extend(ask),
-            ShardCommand::ReleaseHold(ask) => {
-                if self.hold_of(ask.hold, ask.user)?.order.is_some() {
-                    return Err(Refusal::HoldHasOrder);
-                }
-                self.give_back(ask.hold);
-                Ok(Outcome::Done)
-            }
-            ShardCommand::BlockSeats(ask) => self.block(ask, true).map(|_| Outcome::Done),
-            ShardCommand::BlockFreeSeats(ask) => self.block(ask, false).map(|taken| Outcome::SeatsBlocked { taken }),
-            ShardCommand::UnblockSeats(ask) => self.unblock(ask),
-            ShardCommand::PlaceOrder(ask) => self.order(ask),
-            ShardCommand::CancelOrder(ask) => self.cancel(ask),
-            ShardCommand::RecordPayment(ask) => self.pay(ask),
-            ShardCommand::RefundOrder(ask) => {
-                let part = ask.seats.clone().map_or(OrderPart::Whole, OrderPart::Seats);
-                self.refund(ask.order, &part, false, &ask.reason)
-            }
-            ShardCommand::RefundPart(ask) => self.refund(ask.order, &ask.part, ask.keeps_places, &ask.reason),
-            ShardCommand::RecordRefund(ask) => {
-                let outcome = self.repay(ask)?;
-                self.plan_refund(ask.order, Some(ask));
-                Ok(outcome)
-            }
-            ShardCommand::JoinWaitlist(ask) => self.join_waitlist(ask),
-            ShardCommand::LeaveWaitlist(ask) => self.leave_waitlist(ask),
-            ShardCommand::SetLimits(ask) => self.set_limits(ask),
-            ShardCommand::RegisterSink(ask) => self.register_sink(ask),
-            ShardCommand::AcknowledgeEvents(ask) => self.acknowledge(ask),
-            ShardCommand::RaiseLevel(ask) => self.raise_level(ask),
-            ShardCommand::ChangeHold(ask) => self.change(ask),
-            ShardCommand::BeginPayment(ask) => self.begin_payment(ask),
-            ShardCommand::KeepAccessible(ask) => {
-                if ask.hours.is_some_and(|hours| hours > 8_760) {
-                    let reason = format!("{} is not between 0 and 8760", ask.hours.unwrap());
-                    return Err(bounds("accessibleOpensHours", reason));
-                }
-                self.show(ask.showtime)?;
-                self.show_mut(ask.showtime).accessible_hours = ask.hours;
-                Ok(Outcome::Done)
-            }
-            ShardCommand::ReaddressOrder(ask) => self.readdress(ask),
-            ShardCommand::PlaceNamedOrder(ask) => self.order_by_name(ask),
-            ShardCommand::RenameOrder(ask) => self.rename(ask),
-            ShardCommand::AwaitOpening(ask) => self.await_opening(ask.showtime),
-            ShardCommand::ReportPresence(ask) => self.report_presence(ask),
-            ShardCommand::ExtendSession(ask) => self.extend_session(ask),
-            ShardCommand::SizeArea(ask) => self.size_area(ask),
-            ShardCommand::CountAddresses(ask) => {
-                self.show(ask.showtime)?;
-                self.show_mut(ask.showtime).counts_addresses = ask.counts;
-                Ok(Outcome::Done)
-            }
-            ShardCommand::GiveUpPayment(ask) => {
-                self.order_index(ask.order)?;
-                self.end_payment(ask.order, ask.payment);
-                Ok(Outcome::Done)
-            }
-            ShardCommand::RemoveSink(ask) => {
-                check_len("sink", &ask.sink, 1, 100)?;
-                self.sinks.remove(&ask.sink);
-                Ok(Outcome::Done)
-            }
-        }
+        let topics = [
+            Self::execute_group,
+            Self::execute_sale,
+            Self::execute_line,
+            Self::execute_holds,
+            Self::execute_money,
+            Self::execute_waitlist,
+            Self::execute_inside,
+            Self::execute_late,
+        ];
+        let result = topics.iter().find_map(|execute| execute(self, command).transpose());
+        result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))
     }
 }

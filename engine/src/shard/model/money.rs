@@ -105,6 +105,36 @@ fn check_buyer(level: Level, name: &str) -> Result<(), Refusal> {
 }
 
 impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_money(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
+        let result = match command {
+            ShardCommand::PlaceOrder(ask) => self.order(ask),
+            ShardCommand::CancelOrder(ask) => self.cancel(ask),
+            ShardCommand::RecordPayment(ask) => self.pay(ask),
+            ShardCommand::RefundOrder(ask) => {
+                let part = ask.seats.clone().map_or(OrderPart::Whole, OrderPart::Seats);
+                self.refund(ask.order, &part, false, &ask.reason)
+            }
+            ShardCommand::RefundPart(ask) => self.refund(ask.order, &ask.part, ask.keeps_places, &ask.reason),
+            ShardCommand::RecordRefund(ask) => {
+                let outcome = self.repay(ask)?;
+                self.plan_refund(ask.order, Some(ask));
+                Ok(outcome)
+            }
+            ShardCommand::BeginPayment(ask) => self.begin_payment(ask),
+            ShardCommand::ReaddressOrder(ask) => self.readdress(ask),
+            ShardCommand::PlaceNamedOrder(ask) => self.order_by_name(ask),
+            ShardCommand::RenameOrder(ask) => self.rename(ask),
+            ShardCommand::GiveUpPayment(ask) => {
+                self.order_index(ask.order)?;
+                self.end_payment(ask.order, ask.payment);
+                Ok(Outcome::Done)
+            }
+            _ => return Ok(None),
+        };
+        result.map(Some)
+    }
+
     pub(super) fn order(&mut self, ask: &PlaceOrder) -> Result<Outcome, Refusal> {
         check_address(&ask.email)?;
         let hold = self.hold_of(ask.hold, ask.user)?;

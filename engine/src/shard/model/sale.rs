@@ -6,6 +6,46 @@ use crate::*;
 use sha2::{Digest, Sha256};
 
 impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_sale(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
+        let result = match command {
+            ShardCommand::CreateShowtime(ask) => self.create(ask),
+            ShardCommand::UpdateSale(ask) => self.update_sale(ask),
+            ShardCommand::OpenQueue(ask) => self.open_now(ask.showtime),
+            ShardCommand::PauseQueue(ask) => {
+                self.switch(ask.showtime, QueueState::Open, QueueState::Paused, Event::QueuePaused)
+            }
+            ShardCommand::ResumeQueue(ask) => {
+                self.switch(ask.showtime, QueueState::Paused, QueueState::Open, Event::QueueResumed)
+            }
+            ShardCommand::CloseQueue(ask) => {
+                if self.show(ask.showtime)?.state != QueueState::Closed {
+                    self.close(ask.showtime);
+                }
+                Ok(Outcome::Done)
+            }
+            ShardCommand::SetQueueMessage(ask) => self.set_message(ask),
+            ShardCommand::RecordBeacon(ask) => self.record_beacon(ask),
+            ShardCommand::KeepAccessible(ask) => {
+                if ask.hours.is_some_and(|hours| hours > 8_760) {
+                    let reason = format!("{} is not between 0 and 8760", ask.hours.unwrap());
+                    return Err(bounds("accessibleOpensHours", reason));
+                }
+                self.show(ask.showtime)?;
+                self.show_mut(ask.showtime).accessible_hours = ask.hours;
+                Ok(Outcome::Done)
+            }
+            ShardCommand::AwaitOpening(ask) => self.await_opening(ask.showtime),
+            ShardCommand::CountAddresses(ask) => {
+                self.show(ask.showtime)?;
+                self.show_mut(ask.showtime).counts_addresses = ask.counts;
+                Ok(Outcome::Done)
+            }
+            _ => return Ok(None),
+        };
+        result.map(Some)
+    }
+
     pub(super) fn create(&mut self, ask: &CreateShowtime) -> Result<Outcome, Refusal> {
         let id = ask.showtime;
         if id.group() != self.group {

@@ -22,6 +22,16 @@ pub(super) struct Wish {
 }
 
 impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_waitlist(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
+        let result = match command {
+            ShardCommand::JoinWaitlist(ask) => self.join_waitlist(ask),
+            ShardCommand::LeaveWaitlist(ask) => self.leave_waitlist(ask),
+            _ => return Ok(None),
+        };
+        result.map(Some)
+    }
+
     /// Removes the entry that this hold was offered to.
     pub(super) fn take_offer(&mut self, hold: HoldId) -> Option<ModelEntry> {
         let index = self.entries.iter().position(|entry| entry.hold == Some(hold))?;

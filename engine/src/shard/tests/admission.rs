@@ -403,7 +403,7 @@ fn admission_steps_have_a_floor_between_them() {
 /// The limits that [`Admission`](crate::Admission) documents, checked on the calls that were made.
 #[test]
 fn rate_and_room_are_never_exceeded() {
-    use super::hostile::created;
+    use super::commands::created;
     use super::*;
     for (rate, room) in [(1, 5), (59, 3), (60, 1_000), (601, 50), (6_000, 7), (60_000, 400), (6_000_000, 100_000)] {
         let admission = Admission { rate_per_minute: rate, active_max: room, ..Admission::default() };

@@ -1,10 +1,9 @@
 //! Every command and every refusal of a shard is in some transcript.
 //!
-//! The match over the commands does not compile until a new one is added to it, nor does the match over the refusals in
-//! [`transcript`](crate::transcript). The tables of precedence say which refusals belong to a shard, and which to the
-//! directory.
+//! The match over the refusals in [`transcript`](crate::transcript) does not compile until a new one is added to it.
+//! The tables of precedence say which refusals belong to a shard, and which to the directory.
 
-use super::hostile::{created, samples};
+use super::commands::ENTRIES;
 use super::*;
 use crate::directory::tests::precedence::reasons as directory_reasons;
 use crate::precedence::name_of;
@@ -26,54 +25,6 @@ const TRANSCRIPTS: [&str; 13] = [
     include_str!("storage.rs"),
     include_str!("waitlist.rs"),
 ];
-
-fn verb(command: &ShardCommand) -> &'static str {
-    match command {
-        ShardCommand::Tick => "tick",
-        ShardCommand::CreateShowtime(_) => "sale",
-        ShardCommand::UpdateSale(_) => "update",
-        ShardCommand::OpenQueue(_) => "open",
-        ShardCommand::PauseQueue(_) => "pause",
-        ShardCommand::ResumeQueue(_) => "resume",
-        ShardCommand::CloseQueue(_) => "close",
-        ShardCommand::SetQueueMessage(_) => "message",
-        ShardCommand::JoinQueue(_) => "join",
-        ShardCommand::LeaveQueue(_) => "leave",
-        ShardCommand::ClaimAdmission(_) => "claim",
-        ShardCommand::HoldSeats(_) => "hold",
-        ShardCommand::ExtendHold(_) => "extend",
-        ShardCommand::ReleaseHold(_) => "release",
-        ShardCommand::PlaceOrder(_) => "order",
-        ShardCommand::CancelOrder(_) => "cancel",
-        ShardCommand::RecordPayment(_) => "pay",
-        ShardCommand::RefundOrder(_) => "refund",
-        ShardCommand::RecordRefund(_) => "repay",
-        ShardCommand::BlockSeats(_) => "block",
-        ShardCommand::UnblockSeats(_) => "unblock",
-        ShardCommand::JoinWaitlist(_) => "waitlist",
-        ShardCommand::LeaveWaitlist(_) => "unwait",
-        ShardCommand::RecordBeacon(_) => "beacon",
-        ShardCommand::SetLimits(_) => "limits",
-        ShardCommand::RegisterSink(_) => "register",
-        ShardCommand::AcknowledgeEvents(_) => "acknowledge",
-        ShardCommand::RemoveSink(_) => "unregister",
-        ShardCommand::RaiseLevel(_) => "raise",
-        ShardCommand::ChangeHold(_) => "change",
-        ShardCommand::BeginPayment(_) => "begin",
-        ShardCommand::GiveUpPayment(_) => "giveup",
-        ShardCommand::KeepAccessible(_) => "accessible",
-        ShardCommand::RefundPart(_) => "return",
-        ShardCommand::ReaddressOrder(_) => "readdress",
-        ShardCommand::PlaceNamedOrder(_) => "buy",
-        ShardCommand::RenameOrder(_) => "rename",
-        ShardCommand::AwaitOpening(_) => "await",
-        ShardCommand::ReportPresence(_) => "hear",
-        ShardCommand::BlockFreeSeats(_) => "blockfree",
-        ShardCommand::ExtendSession(_) => "stay",
-        ShardCommand::CountAddresses(_) => "addresses",
-        ShardCommand::SizeArea(_) => "size",
-    }
-}
 
 #[test]
 fn every_refusal_is_in_a_transcript() {
@@ -103,9 +54,8 @@ fn every_refusal_is_in_a_transcript() {
 
 #[test]
 fn every_command_is_in_a_transcript() {
-    let commands = samples().into_iter().chain([created(Sale::default())]);
-    let verbs: BTreeSet<&str> = commands.map(|command| verb(&command)).collect();
-    assert_eq!(verbs.len(), 43, "a command is missing among the samples: {verbs:?}");
+    let verbs: BTreeSet<&str> = ENTRIES.iter().map(|(_, entry)| entry.verb).collect();
+    assert_eq!(verbs.len(), ENTRIES.len(), "two commands have one verb: {verbs:?}");
     let done: BTreeSet<&str> = lines(&TRANSCRIPTS)
         .into_iter()
         .filter(|(_, right)| !right.starts_with("refused"))

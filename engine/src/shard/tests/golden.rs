@@ -1,6 +1,6 @@
 //! The bytes of version 1: whatever was written once must be readable for ever.
 
-use super::hostile::{created, samples};
+use super::commands::{created, samples};
 use super::*;
 use crate::golden::{self, command_line, row_line, rows_of, short_row_line};
 use std::collections::BTreeSet;
@@ -320,8 +320,7 @@ fn who_is_there_and_who_came_back_is_written_as_level_3_was() {
 
 #[test]
 fn commands_are_written_as_version_1_was() {
-    let commands = samples().into_iter().chain([created(golden::sale())]);
-    let lines: Vec<String> = commands.map(command_line).collect();
+    let lines: Vec<String> = samples().into_iter().map(command_line).collect();
     golden::check_complete::<ShardCommand>("shard-commands-v1.txt", &lines);
     golden::check("shard-commands-v1.txt", include_str!("../../../tests/fixtures/shard-commands-v1.txt"), &lines);
 }

@@ -9,6 +9,7 @@ mod audits;
 mod best;
 mod best_oracle;
 mod bounds;
+mod commands;
 mod coverage;
 mod drawing;
 mod equal;
@@ -34,6 +35,7 @@ use super::rows::ShardLoader;
 use crate::bounds::Bounds;
 use crate::machine::load_all;
 use crate::*;
+use commands::Line;
 use expect_test::Expect;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -220,165 +222,20 @@ impl World {
             ticket = Some(view.number);
         }
         let known = ticket.unwrap_or(TicketNumber(99));
-        let hold = || HoldId::new(GROUP, words[0][1..].parse().unwrap());
-        let order = || OrderId::new(GROUP, words[0][1..].parse().unwrap());
-        let command = match verb {
-            "sale" => {
-                let mut sale = Sale { method: method(words[0]), ..Sale::default() };
-                sale.opens_at = Some(Timestamp(0));
-                let sale = patch(&words[1..]).apply(&sale);
-                let prices = price.map_or(vec![eur(5_000), eur(3_000), eur(1_000)], |price| vec![price; 3]);
-                ShardCommand::CreateShowtime(CreateShowtime {
-                    showtime,
-                    organisation: OrganisationId(1),
-                    seat_map: small_house(),
-                    prices,
-                    sale,
-                    draw_secret: [9; 32],
-                })
-            }
-            "update" => ShardCommand::UpdateSale(UpdateSale { showtime, patch: patch(&words) }),
-            "open" => ShardCommand::OpenQueue(OpenQueue { showtime }),
-            "pause" => ShardCommand::PauseQueue(PauseQueue { showtime }),
-            "await" => ShardCommand::AwaitOpening(AwaitOpening { showtime }),
-            "hear" => {
-                let heard = words.iter().map(|number| TicketNumber(number.parse().unwrap())).collect();
-                ShardCommand::ReportPresence(ReportPresence { showtime, heard })
-            }
-            "stay" => ShardCommand::ExtendSession(ExtendSession { showtime, user, ticket: known }),
-            "addresses" => ShardCommand::CountAddresses(CountAddresses { showtime, counts: words[0] == "count" }),
-            "size" => ShardCommand::SizeArea(SizeArea { showtime, area, capacity, kept_back }),
-            "resume" => ShardCommand::ResumeQueue(ResumeQueue { showtime }),
-            "close" => ShardCommand::CloseQueue(CloseQueue { showtime }),
-            "message" => {
-                let text = (!words.is_empty()).then(|| words.join(" "));
-                ShardCommand::SetQueueMessage(SetQueueMessage { showtime, text })
-            }
-            "join" => ShardCommand::JoinQueue(JoinQueue { showtime, user }),
-            "leave" => ShardCommand::LeaveQueue(LeaveQueue { showtime, user, ticket: known }),
-            "claim" => ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket: known }),
-            "hold" => {
-                let choice = choice(&words, area);
-                ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket, channel, choice })
-            }
-            "change" => {
-                // `change h1 add A1 A2 remove floor x1`
-                let part = |name: &str| {
-                    let from = 1 + words.iter().position(|word| *word == name)?;
-                    let len = words[from..].iter().take_while(|word| !["add", "remove"].contains(word)).count();
-                    Some(choice(&words[from..from + len], area))
-                };
-                ShardCommand::ChangeHold(ChangeHold { hold: hold(), user, add: part("add"), remove: part("remove") })
-            }
-            "extend" => ShardCommand::ExtendHold(ExtendHold { hold: hold(), user }),
-            "release" => ShardCommand::ReleaseHold(ReleaseHold { hold: hold(), user }),
-            "order" => {
-                let email = words.get(1).map_or(format!("{who}@example.org"), |email| (*email).to_owned());
-                ShardCommand::PlaceOrder(PlaceOrder { hold: hold(), user, email })
-            }
-            "buy" => {
-                // `buy h1 Ann Byrne`
-                let order = PlaceOrder { hold: hold(), user, email: format!("{who}@example.org") };
-                ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order, name: words[1..].join(" ") })
-            }
-            "rename" => ShardCommand::RenameOrder(RenameOrder { order: order(), name: words[1..].join(" ") }),
-            "readdress" => ShardCommand::ReaddressOrder(ReaddressOrder { order: order(), email: words[1].into() }),
-            "cancel" => ShardCommand::CancelOrder(CancelOrder { order: order(), user }),
-            "begin" | "giveup" => {
-                let (order, payment) = (order(), PaymentId(words[1][1..].parse().unwrap()));
-                match verb {
-                    "begin" => ShardCommand::BeginPayment(BeginPayment { order, user, payment }),
-                    _ => ShardCommand::GiveUpPayment(GiveUpPayment { order, payment }),
-                }
-            }
-            "pay" | "repay" => {
-                let payment = PaymentId(words[1][1..].parse().unwrap());
-                let outcome = if words[2] == "ok" { PaymentOutcome::Succeeded } else { PaymentOutcome::Failed };
-                let currency = Currency::new(words.get(4).copied().unwrap_or("EUR")).unwrap_or(Currency(*b"???"));
-                let amount = Money { amount: words[3].parse().unwrap(), currency };
-                if verb == "pay" {
-                    ShardCommand::RecordPayment(RecordPayment { order: order(), payment, outcome, amount })
-                } else {
-                    ShardCommand::RecordRefund(RecordRefund { order: order(), refund: payment, outcome, amount })
-                }
-            }
-            "refund" => {
-                let seats = (words.len() > 1).then(|| words[1..].iter().map(|label| seat_id(label)).collect());
-                ShardCommand::RefundOrder(RefundOrder { order: order(), seats, reason: "asked".into() })
-            }
-            "return" => {
-                // `return o1 A1 kept`, `return o1 floor x1`, `return o1 700` or `return o1 all`
-                let keeps_places = words.contains(&"kept");
-                let words: Vec<&str> = words.iter().copied().filter(|word| *word != "kept").collect();
-                let part = match (words[1], words[1].parse()) {
-                    (_, Ok(amount)) => {
-                        let currency = words.get(2).and_then(|word| Currency::new(word)).unwrap_or(Currency(*b"EUR"));
-                        OrderPart::Amount(Money { amount, currency })
-                    }
-                    ("all", _) => OrderPart::Whole,
-                    _ => match choice(&words[1..], area) {
-                        SeatChoice::Area { area, quantity } => OrderPart::Area { area, quantity },
-                        SeatChoice::Named(seats) => OrderPart::Seats(seats),
-                        SeatChoice::Best(_) => panic!("an order has no best seats"),
-                    },
-                };
-                ShardCommand::RefundPart(RefundPart { order: order(), part, keeps_places, reason: "asked".into() })
-            }
-            "block" | "blockfree" => {
-                let seats = words.iter().map(|label| seat_id(label)).collect();
-                let block = BlockSeats { showtime, seats, reason: "camera".into(), channel };
-                if verb == "block" { ShardCommand::BlockSeats(block) } else { ShardCommand::BlockFreeSeats(block) }
-            }
-            "accessible" => ShardCommand::KeepAccessible(KeepAccessible { showtime, hours: words[0].parse().ok() }),
-            "unblock" => {
-                let seats = words.iter().map(|label| seat_id(label)).collect();
-                ShardCommand::UnblockSeats(UnblockSeats { showtime, seats })
-            }
-            "beacon" => ShardCommand::RecordBeacon(RecordBeacon {
-                showtime,
-                round: words[0].parse().unwrap(),
-                randomness: words[1].bytes().collect(),
-            }),
-            "waitlist" => ShardCommand::JoinWaitlist(JoinWaitlist {
-                showtime,
-                user,
-                quantity: words[0].parse().unwrap(),
-                category: words.iter().find_map(|word| word.strip_prefix("category=")).map(str::to_owned),
-                together: words.contains(&"together"),
-            }),
-            "unwait" => {
-                let entry = OfferId::new(GROUP, words[0][1..].parse().unwrap());
-                ShardCommand::LeaveWaitlist(LeaveWaitlist { entry, user })
-            }
-            "limits" => ShardCommand::SetLimits(SetLimits {
-                requests_max: words.iter().find_map(|word| word.strip_prefix("requests=")?.parse().ok()),
-                request_age_max: words.iter().find_map(|w| Some(Millis(parse_time(w.strip_prefix("age=")?)))),
-                event_age_min: words.iter().find_map(|w| Some(Millis(parse_time(w.strip_prefix("events=")?)))),
-                events_max: words.iter().find_map(|word| word.strip_prefix("eventsmax=")?.parse().ok()),
-                tickets_max: words.iter().find_map(|word| word.strip_prefix("tickets=")?.parse().ok()),
-            }),
-            "register" => ShardCommand::RegisterSink(RegisterSink { sink: words.concat() }),
-            "unregister" => ShardCommand::RemoveSink(RemoveSink { sink: words.concat() }),
-            "acknowledge" => ShardCommand::AcknowledgeEvents(AcknowledgeEvents {
-                sink: words[0].to_owned(),
-                sequence: words[1].parse().unwrap(),
-            }),
-            "raise" => {
-                let (to, history) = (words[0].parse().unwrap(), words.get(1).map_or(7, |word| word.parse().unwrap()));
-                ShardCommand::RaiseLevel(RaiseLevel { to, history })
-            }
-            "tick" => ShardCommand::Tick,
-            "restart" => return self.restart(),
+        match verb {
+            "restart" => self.restart(),
             "show" => {
                 self.apply(at, None, ShardCommand::Tick);
-                return self.show(words[0], user);
+                self.show(words[0], user)
             }
-            "find" => {
-                return self.find(&words);
+            "find" => self.find(&words),
+            _ => {
+                let words = &words[..];
+                let line =
+                    Line { words, who, user, showtime, ticket, known, channel, area, price, capacity, kept_back };
+                self.apply(at, request, commands::read(verb, line))
             }
-            other => panic!("no such verb: {other}"),
-        };
-        self.apply(at, request, command)
+        }
     }
 
     /// `find b.example A1`: a text that the box office types, and a seat that it may mean.

@@ -1,6 +1,6 @@
 //! The sinks that read the events, and what happens to those that fall behind.
 
-use super::hostile::created;
+use super::commands::created;
 use super::{GROUP, check, showtime_id};
 use crate::*;
 use expect_test::expect;

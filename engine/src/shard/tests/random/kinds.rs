@@ -1,5 +1,4 @@
-//! Every kind of command, refusal and event, so that none is forgotten: a new one does not compile until it is added
-//! here.
+//! Every kind of refusal and event, so that none is forgotten: a new one does not compile until it is added here.
 
 use crate::*;
 
@@ -24,16 +23,6 @@ macro_rules! kinds {
             }
         }
     };
-}
-
-kinds! {
-    /// The commands of a shard.
-    CommandKind of ShardCommand:
-    Tick CreateShowtime UpdateSale OpenQueue PauseQueue ResumeQueue CloseQueue SetQueueMessage JoinQueue LeaveQueue
-    ClaimAdmission HoldSeats ExtendHold ReleaseHold PlaceOrder CancelOrder RecordPayment RefundOrder RecordRefund
-    BlockSeats UnblockSeats JoinWaitlist LeaveWaitlist RecordBeacon SetLimits RegisterSink AcknowledgeEvents RemoveSink
-    RaiseLevel ChangeHold BeginPayment GiveUpPayment KeepAccessible RefundPart ReaddressOrder PlaceNamedOrder
-    RenameOrder AwaitOpening ReportPresence BlockFreeSeats ExtendSession CountAddresses SizeArea
 }
 
 kinds! {

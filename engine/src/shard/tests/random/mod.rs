@@ -4,16 +4,16 @@
 //! invariants can be compared. At random points the changes are drained into a store, as a checkpoint does, or the
 //! machine is rebuilt from that store and the commands since: it must be the same to the byte, and goes on.
 
-mod commands;
 mod kinds;
 
+use super::commands::{self, ENTRIES, any};
 use super::{GROUP, load, precedence, seat_names, time};
 use crate::bounds::Bounds;
 use crate::dice::Dice;
 use crate::precedence::name_of;
 use crate::shard::model::{At, Model};
 use crate::*;
-use kinds::{CommandKind, EventKind, RefusalKind};
+use kinds::{EventKind, RefusalKind};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 
@@ -34,8 +34,8 @@ enum Move {
 /// tested.
 #[derive(Debug, Default)]
 struct Tally {
-    commands: BTreeMap<CommandKind, u64>,
-    done: BTreeMap<CommandKind, u64>,
+    commands: BTreeMap<String, u64>,
+    done: BTreeMap<String, u64>,
     refusals: BTreeMap<RefusalKind, u64>,
     /// The refusals of each command, by name.
     reasons: BTreeSet<(String, String)>,
@@ -99,13 +99,13 @@ impl Pair {
         self.shard.audit()?;
         self.compare_state()?;
 
-        let kind = CommandKind::of(&envelope.command);
-        *tally.commands.entry(kind).or_default() += 1;
+        let kind = name_of(&envelope.command);
+        *tally.commands.entry(kind.clone()).or_default() += 1;
         match &reply.result {
             Ok(_) => *tally.done.entry(kind).or_default() += 1,
             Err(refusal) => {
                 *tally.refusals.entry(RefusalKind::of(refusal)).or_default() += 1;
-                tally.reasons.insert((name_of(&envelope.command), name_of(refusal)));
+                tally.reasons.insert((kind, name_of(refusal)));
             }
         }
         for record in self.model.events(from).unwrap_or_default() {
@@ -342,7 +342,7 @@ impl Maker {
         let mut planned: Vec<ShardCommand> = Vec::new();
         // Few seats bring up orphans, waitlists and splits.
         let is_scarce = dice.one_in(2);
-        let creations = [1, 2].map(|number| commands::create(&mut dice, number));
+        let creations = [1, 2].map(|number| any::create(&mut dice, number));
         for ask in creations {
             let (showtime, seats) = (ask.showtime, ask.seat_map.seat_count() as u64);
             planned.push(ShardCommand::CreateShowtime(ask));
@@ -392,7 +392,7 @@ impl Maker {
             _ => dice.below(30_000) * u64::from(dice.one_in(8)),
         };
         let request = dice.one_in(2).then(|| RequestId(u128::from(dice.below(1 << 40))));
-        let fresh = Envelope { request, command: commands::command(dice, model) };
+        let fresh = Envelope { request, command: commands::random(dice, model) };
         // Sometimes a request is retried, now and then with another body.
         let earlier = dice.below(self.made.len() as u64) as usize;
         let envelope = match dice.below(30) {
@@ -489,8 +489,8 @@ fn half(number: u64) {
         return;
     }
     assert_eq!(played, tally.commands.values().sum::<u64>(), "{tally:?}");
-    let count = |counts: &BTreeMap<_, u64>, kind| counts.get(&kind).copied().unwrap_or(0);
-    for &kind in CommandKind::ALL {
+    let count = |counts: &BTreeMap<String, u64>, kind: &str| counts.get(kind).copied().unwrap_or(0);
+    for (kind, _) in ENTRIES.iter() {
         assert!(count(&tally.commands, kind) >= 500, "{kind:?} was hardly tried: {tally:?}");
         assert!(count(&tally.done, kind) >= 50, "{kind:?} hardly succeeded: {tally:?}");
     }

@@ -1,0 +1,506 @@
+//! The commands about seats: holds, blocks, the size of an area.
+
+use super::*;
+
+pub(super) fn entries() -> Vec<Entry> {
+    vec![
+        hold_seats(),
+        change_hold(),
+        extend_hold(),
+        release_hold(),
+        block_seats(),
+        block_free_seats(),
+        unblock_seats(),
+        size_area(),
+    ]
+}
+
+fn hold_seats() -> Entry {
+    Entry {
+        verb: "hold",
+        read: |Line { words, user, showtime, ticket, channel, area, .. }| {
+            let choice = choice(words, area);
+            ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket, channel, choice })
+        },
+        samples: vec![
+            (30, hold_of(USER, SeatChoice::Named(vec![SeatId(1), SeatId(2)]))),
+            (40, hold_of(USER, SeatChoice::Best(best(2)))),
+            (50, hold_of(USER, SeatChoice::Area { area: AreaId(0), quantity: 2 })),
+        ],
+        granted: vec![
+            (hold_of(user_id("ann"), SeatChoice::Named(seats(&["B1"]))), nothing),
+            (hold_of(user_id("ann"), SeatChoice::Best(best(2))), nothing),
+            (hold_of(user_id("ann"), SeatChoice::Area { area: AreaId(0), quantity: 2 }), nothing),
+        ],
+        refused: |command| match command {
+            ShardCommand::HoldSeats(HoldSeats { choice: SeatChoice::Named(_), .. }) => {
+                let mut rows = hold_rows();
+                rows.extend([
+                    row!(HoldSeats, "OutOfBounds", |ask| ask.choice = SeatChoice::Named(vec![])),
+                    row!(HoldSeats, "NoSuchSeat", |ask| {
+                        let SeatChoice::Named(seats) = &mut ask.choice else { return };
+                        seats.push(SeatId(999));
+                    }),
+                    row!(HoldSeats, "TooManySeats", |ask| {
+                        let SeatChoice::Named(named) = &mut ask.choice else { return };
+                        named.extend(seats(&["B1", "B2", "B3", "B4", "B5"]));
+                    }),
+                    row!(HoldSeats, "SeatsUnavailable", |ask| {
+                        let SeatChoice::Named(named) = &mut ask.choice else { return };
+                        named.push(seat_id("A3"));
+                    }),
+                    row!(HoldSeats, "LeavesOrphan", "5s org update orphans=refused", |ask| {
+                        let SeatChoice::Named(named) = &mut ask.choice else { return };
+                        named.push(seat_id("A7"));
+                    }),
+                ]);
+                // If nothing is named, nothing else can be wrong.
+                for row in &mut rows {
+                    if row.wanted == "OutOfBounds" {
+                        row.apart = &["NoSuchSeat", "TooManySeats", "SeatsUnavailable", "LeavesOrphan"];
+                    }
+                }
+                rows
+            }
+            ShardCommand::HoldSeats(HoldSeats { choice: SeatChoice::Best(_), .. }) => {
+                let mut rows = hold_rows();
+                rows.extend([
+                    row!(HoldSeats, "OutOfBounds", |ask| ask.channel = Some(long(101))),
+                    dependent(row!(HoldSeats, "OutOfBounds", |ask| {
+                        let SeatChoice::Best(best) = &mut ask.choice else { return };
+                        best.section = Some("Balcony".into());
+                    })),
+                    row!(HoldSeats, "TooManySeats", |ask| {
+                        let SeatChoice::Best(best) = &mut ask.choice else { return };
+                        best.quantity = 5;
+                    }),
+                    prepared(row!(HoldSeats, "NoSeatsFit", |_ask| {}), |world| {
+                        script(world, "5s org block A2 A5 A6 A7 A8 B1 B2 B3 B4 B5 B6 B7 B8");
+                    }),
+                ]);
+                rows
+            }
+            ShardCommand::HoldSeats(HoldSeats { choice: SeatChoice::Area { .. }, .. }) => {
+                let mut rows = hold_rows();
+                rows.extend([
+                    row!(HoldSeats, "OutOfBounds", |ask| ask.channel = Some(long(101))),
+                    row!(HoldSeats, "NoSuchArea", |ask| {
+                        let SeatChoice::Area { area, .. } = &mut ask.choice else { return };
+                        *area = AreaId(9);
+                    }),
+                    row!(HoldSeats, "TooManySeats", |ask| {
+                        let SeatChoice::Area { quantity, .. } = &mut ask.choice else { return };
+                        *quantity = 5;
+                    }),
+                    prepared(row!(HoldSeats, "AreaFull", |_ask| {}), |world| {
+                        world.shard.showtimes.get_mut(&showtime_id()).unwrap().areas[0].sold = 10;
+                    }),
+                ]);
+                rows
+            }
+            _ => unreachable!("another command"),
+        },
+        weight: 160,
+        may_matter: |_, show| {
+            has_shopper(show) || show.sale.method == Method::Passthrough && show.state == QueueState::Open
+        },
+        draw: |dice, _, of @ &Subject { showtime, user, ticket, .. }| {
+            let ticket = (!dice.one_in(12)).then_some(ticket);
+            let (channel, choice) = (any::channel(dice), of.choice(dice));
+            ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket, channel, choice })
+        },
+    }
+}
+
+fn change_hold() -> Entry {
+    Entry {
+        verb: "change",
+        read: |Line { words, user, area, .. }| {
+            // `change h1 add A1 A2 remove floor x1`
+            let part = |name: &str| {
+                let from = 1 + words.iter().position(|word| *word == name)?;
+                let len = words[from..].iter().take_while(|word| !["add", "remove"].contains(word)).count();
+                Some(choice(&words[from..from + len], area))
+            };
+            ShardCommand::ChangeHold(ChangeHold {
+                hold: hold_in(words),
+                user,
+                add: part("add"),
+                remove: part("remove"),
+            })
+        },
+        samples: vec![(
+            70,
+            ShardCommand::ChangeHold(ChangeHold {
+                hold: HoldId::new(GROUP, 3),
+                user: USER,
+                add: Some(SeatChoice::Named(vec![SeatId(12)])),
+                remove: Some(SeatChoice::Area { area: AreaId(0), quantity: 1 }),
+            }),
+        )],
+        granted: vec![
+            (change_of(Some(SeatChoice::Named(seats(&["B1"]))), None), nothing),
+            (change_of(Some(SeatChoice::Best(best(2))), None), nothing),
+            (change_of(Some(SeatChoice::Area { area: AreaId(0), quantity: 2 }), None), nothing),
+            (change_of(None, Some(SeatChoice::Named(seats(&["A2"])))), |world| {
+                script(world, "5s ann change h1 add A2")
+            }),
+        ],
+        refused: |command| match command {
+            ShardCommand::ChangeHold(ChangeHold { add: Some(SeatChoice::Named(_)), .. }) => {
+                let mut rows = change_rows();
+                rows.extend([
+                    row!(ChangeHold, "OutOfBounds", |ask| ask.remove = Some(SeatChoice::Best(best(1)))),
+                    row!(ChangeHold, "NoSuchHold", |ask| ask.hold = nobody()),
+                    apart(
+                        row!(ChangeHold, "HoldGone", "5s ann release h1", |_ask| {}),
+                        &["HoldHasOrder", "HoldIsOffer"],
+                    ),
+                    row!(ChangeHold, "NoSuchSeat", |ask| {
+                        let Some(SeatChoice::Named(named)) = &mut ask.add else { return };
+                        named.push(SeatId(999));
+                    }),
+                    prepared(row!(ChangeHold, "SaleRejects", |_ask| {}), |world| set_method(world, Method::Reject)),
+                    row!(ChangeHold, "WrongQueueState", "5s org close", |_ask| {}),
+                    prepared(row!(ChangeHold, "NotAdmitted", |_ask| {}), |world| {
+                        world.shard.holds.get_mut(1).into_iter().for_each(|hold| hold.ticket = None);
+                    }),
+                    row!(ChangeHold, "TooManySeats", |ask| {
+                        let Some(SeatChoice::Named(named)) = &mut ask.add else { return };
+                        named.extend(seats(&["B2", "B3", "B4", "B5"]));
+                    }),
+                    prepared(row!(ChangeHold, "BuyerLimit", |_ask| {}), |world| {
+                        let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
+                        showtime.buyers.entry(user_id("ann")).or_default().taken = 6;
+                    }),
+                    row!(ChangeHold, "SeatsUnavailable", |ask| {
+                        let Some(SeatChoice::Named(named)) = &mut ask.add else { return };
+                        named.push(seat_id("A3"));
+                    }),
+                    row!(ChangeHold, "LeavesOrphan", "5s org update orphans=refused", |ask| {
+                        let Some(SeatChoice::Named(named)) = &mut ask.add else { return };
+                        named.push(seat_id("A7"));
+                    }),
+                ]);
+                rows
+            }
+            ShardCommand::ChangeHold(ChangeHold { add: Some(SeatChoice::Best(_)), .. }) => {
+                let mut rows = change_rows();
+                rows.extend([
+                    dependent(row!(ChangeHold, "OutOfBounds", |ask| {
+                        let Some(SeatChoice::Best(best)) = &mut ask.add else { return };
+                        best.section = Some("Balcony".into());
+                    })),
+                    row!(ChangeHold, "TooManySeats", |ask| {
+                        let Some(SeatChoice::Best(best)) = &mut ask.add else { return };
+                        best.quantity = 4;
+                    }),
+                    row!(ChangeHold, "NoSeatsFit", "5s org block A2 A5 A6 A7 A8 B1 B2 B3 B4 B5 B6 B7 B8", |_ask| {}),
+                ]);
+                rows
+            }
+            ShardCommand::ChangeHold(ChangeHold { add: Some(SeatChoice::Area { .. }), .. }) => {
+                let mut rows = change_rows();
+                rows.extend([
+                    row!(ChangeHold, "NoSuchArea", |ask| {
+                        let Some(SeatChoice::Area { area, .. }) = &mut ask.add else { return };
+                        *area = AreaId(9);
+                    }),
+                    prepared(row!(ChangeHold, "AreaFull", |_ask| {}), |world| {
+                        world.shard.showtimes.get_mut(&showtime_id()).unwrap().areas[0].sold = 10;
+                    }),
+                ]);
+                rows
+            }
+            ShardCommand::ChangeHold(ChangeHold { add: None, .. }) => {
+                let mut rows = change_rows();
+                rows.extend([
+                    row!(ChangeHold, "NoSuchSeat", |ask| {
+                        let Some(SeatChoice::Named(named)) = &mut ask.remove else { return };
+                        named.push(seat_id("B8"));
+                    }),
+                    dependent(row!(ChangeHold, "OutOfBounds", |ask| {
+                        let Some(SeatChoice::Named(named)) = &mut ask.remove else { return };
+                        named.push(seat_id("A1"));
+                    })),
+                ]);
+                rows
+            }
+            _ => unreachable!("another command"),
+        },
+        weight: 76,
+        may_matter: |model, _| model.holds.values().any(|hold| hold.order.is_none()),
+        draw: |dice, model, of| {
+            let add = (!dice.one_in(3)).then(|| of.choice(dice));
+            let remove = (add.is_none() && !dice.one_in(10) || dice.one_in(2)).then(|| of.part(dice, model));
+            // Offers are rare, and changing one is refused, so this picks one half of the time.
+            let offered = model.entry_views().iter().find_map(|entry| Some((entry.hold?, entry.user)));
+            let (hold, user) = offered.filter(|_| dice.one_in(2)).unwrap_or(of.hold);
+            ShardCommand::ChangeHold(ChangeHold { hold, user, add, remove })
+        },
+    }
+}
+
+fn extend_hold() -> Entry {
+    Entry {
+        verb: "extend",
+        read: |Line { words, user, .. }| ShardCommand::ExtendHold(ExtendHold { hold: hold_in(words), user }),
+        samples: vec![(60, ShardCommand::ExtendHold(ExtendHold { hold: HOLD, user: USER }))],
+        granted: vec![(ShardCommand::ExtendHold(ExtendHold { hold: HOLD, user: user_id("ann") }), nothing)],
+        refused: |_| {
+            vec![
+                // A hold exists or not, and either has an order or can be extended.
+                apart(row!(ExtendHold, "NoSuchHold", |ask| ask.hold = nobody()), &["HoldGone", "HoldHasOrder"]),
+                apart(row!(ExtendHold, "NoSuchHold", |ask| ask.user = user_id("bob")), &["HoldGone"]),
+                row!(ExtendHold, "HoldGone", "5s ann release h1", |_ask| {}),
+                apart(row!(ExtendHold, "HoldHasOrder", "5s ann order h1", |_ask| {}), &["HoldGone"]),
+                row!(ExtendHold, "HoldTotalReached", "5s org update hold=4s total=4s; 5s ann tick", |_ask| {}),
+            ]
+        },
+        weight: 20,
+        may_matter: |model, _| model.holds.values().any(|hold| hold.order.is_none()),
+        draw: |_, _, of| ShardCommand::ExtendHold(ExtendHold { hold: of.hold.0, user: of.hold.1 }),
+    }
+}
+
+fn release_hold() -> Entry {
+    Entry {
+        verb: "release",
+        read: |Line { words, user, .. }| ShardCommand::ReleaseHold(ReleaseHold { hold: hold_in(words), user }),
+        samples: vec![(240, ShardCommand::ReleaseHold(ReleaseHold { hold: HoldId::new(GROUP, 2), user: USER }))],
+        granted: vec![(ShardCommand::ReleaseHold(ReleaseHold { hold: HOLD, user: user_id("ann") }), nothing)],
+        refused: |_| {
+            vec![
+                apart(row!(ReleaseHold, "NoSuchHold", |ask| ask.user = user_id("bob")), &["HoldGone"]),
+                row!(ReleaseHold, "HoldGone", "5s ann release h1", |_ask| {}),
+                apart(row!(ReleaseHold, "HoldHasOrder", "5s ann order h1", |_ask| {}), &["HoldGone"]),
+            ]
+        },
+        weight: 20,
+        may_matter: |model, _| model.holds.values().any(|hold| hold.order.is_none()),
+        draw: |_, _, of| ShardCommand::ReleaseHold(ReleaseHold { hold: of.hold.0, user: of.hold.1 }),
+    }
+}
+
+fn block_seats() -> Entry {
+    Entry {
+        verb: "block",
+        read: |Line { words, showtime, channel, .. }| {
+            ShardCommand::BlockSeats(BlockSeats { showtime, seats: seats(words), reason: "camera".into(), channel })
+        },
+        samples: vec![(
+            250,
+            ShardCommand::BlockSeats(BlockSeats {
+                showtime: SHOWTIME,
+                seats: vec![SeatId(1), SeatId(2)],
+                reason: text(),
+                channel: Some(text()),
+            }),
+        )],
+        granted: vec![(
+            ShardCommand::BlockSeats(BlockSeats {
+                showtime: SHOWTIME,
+                seats: seats(&["B1"]),
+                reason: "camera".into(),
+                channel: None,
+            }),
+            nothing,
+        )],
+        refused: |_| {
+            vec![
+                row!(BlockSeats, "OutOfBounds", |ask| ask.reason.clear()),
+                row!(BlockSeats, "NoSuchShowtime", |ask| ask.showtime = another()),
+                row!(BlockSeats, "NoSuchSeat", |ask| ask.seats.push(SeatId(999))),
+                row!(BlockSeats, "SeatsUnavailable", |ask| ask.seats.push(seat_id("A1"))),
+                prepared(row!(BlockSeats, "AtCapacity", |_ask| {}), fill_blocks),
+            ]
+        },
+        weight: 10,
+        may_matter: |_, _| true,
+        draw: |dice, _, of| ShardCommand::BlockSeats(any_block(dice, of)),
+    }
+}
+
+fn block_free_seats() -> Entry {
+    Entry {
+        verb: "blockfree",
+        read: |Line { words, showtime, channel, .. }| {
+            ShardCommand::BlockFreeSeats(BlockSeats { showtime, seats: seats(words), reason: "camera".into(), channel })
+        },
+        samples: vec![(
+            410,
+            ShardCommand::BlockFreeSeats(BlockSeats {
+                showtime: SHOWTIME,
+                seats: vec![SeatId(5)],
+                reason: text(),
+                channel: None,
+            }),
+        )],
+        granted: vec![(
+            ShardCommand::BlockFreeSeats(BlockSeats {
+                showtime: SHOWTIME,
+                seats: seats(&["B1"]),
+                reason: "camera".into(),
+                channel: None,
+            }),
+            nothing,
+        )],
+        refused: |_| {
+            vec![
+                row!(BlockFreeSeats, "OutOfBounds", |ask| ask.reason.clear()),
+                row!(BlockFreeSeats, "NoSuchShowtime", |ask| ask.showtime = another()),
+                row!(BlockFreeSeats, "NoSuchSeat", |ask| ask.seats.push(SeatId(999))),
+                apart(
+                    row!(BlockFreeSeats, "SeatsUnavailable", |ask| ask.seats = seats(&["A1", "A3"])),
+                    &["NoSuchSeat"],
+                ),
+                prepared(row!(BlockFreeSeats, "AtCapacity", |_ask| {}), fill_blocks),
+            ]
+        },
+        weight: 10,
+        may_matter: |_, _| true,
+        draw: |dice, _, of| ShardCommand::BlockFreeSeats(any_block(dice, of)),
+    }
+}
+
+fn unblock_seats() -> Entry {
+    Entry {
+        verb: "unblock",
+        read: |Line { words, showtime, .. }| {
+            let seats = words.iter().map(|label| seat_id(label)).collect();
+            ShardCommand::UnblockSeats(UnblockSeats { showtime, seats })
+        },
+        samples: vec![(
+            260,
+            ShardCommand::UnblockSeats(UnblockSeats { showtime: SHOWTIME, seats: vec![SeatId(1), SeatId(2)] }),
+        )],
+        granted: vec![(
+            ShardCommand::UnblockSeats(UnblockSeats { showtime: SHOWTIME, seats: seats(&["B1"]) }),
+            nothing,
+        )],
+        refused: |_| {
+            vec![
+                row!(UnblockSeats, "OutOfBounds", |ask| ask.seats = vec![SeatId(999); 10_001]),
+                row!(UnblockSeats, "NoSuchShowtime", |ask| ask.showtime = another()),
+                row!(UnblockSeats, "NoSuchSeat", |ask| ask.seats.push(SeatId(999))),
+            ]
+        },
+        weight: 20,
+        may_matter: |_, _| true,
+        draw: |dice, _, of @ &Subject { showtime, .. }| {
+            let mut seats = of.seats(dice);
+            if dice.one_in(20) {
+                seats.clear();
+            }
+            ShardCommand::UnblockSeats(UnblockSeats { showtime, seats })
+        },
+    }
+}
+
+fn size_area() -> Entry {
+    Entry {
+        verb: "size",
+        read: |Line { showtime, area, capacity, kept_back, .. }| {
+            ShardCommand::SizeArea(SizeArea { showtime, area, capacity, kept_back })
+        },
+        samples: vec![(
+            440,
+            ShardCommand::SizeArea(SizeArea {
+                showtime: SHOWTIME,
+                area: AreaId(0),
+                capacity: Some(20),
+                kept_back: Some(3),
+            }),
+        )],
+        granted: vec![(
+            ShardCommand::SizeArea(SizeArea {
+                showtime: SHOWTIME,
+                area: AreaId(0),
+                capacity: Some(20),
+                kept_back: None,
+            }),
+            nothing,
+        )],
+        refused: |_| {
+            vec![
+                row!(SizeArea, "OutOfBounds", |ask| ask.capacity = Some(u32::MAX)),
+                row!(SizeArea, "NoSuchShowtime", |ask| ask.showtime = another()),
+                row!(SizeArea, "NoSuchArea", |ask| ask.area = AreaId(9)),
+                dependent(row!(SizeArea, "OutOfBounds", |ask| ask.kept_back = Some(99))),
+            ]
+        },
+        weight: 6,
+        may_matter: |_, _| true,
+        draw: |dice, _, &Subject { showtime, .. }| {
+            let (capacity, kept_back) =
+                ((!dice.one_in(3)).then(|| dice.below(14) as u32), dice.one_in(2).then(|| dice.below(4) as u32));
+            ShardCommand::SizeArea(SizeArea { showtime, area: AreaId(dice.below(2) as u16), capacity, kept_back })
+        },
+    }
+}
+
+/// There is no room for another block.
+fn fill_blocks(world: &mut World) {
+    let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
+    showtime.block(&seats(&["A8"]), "lamp", None);
+    let (_, block) = showtime.blocks.iter().next().map(|(id, block)| (*id, block.clone())).unwrap();
+    for id in 0..crate::shard::seating::BLOCKS_MAX as u16 {
+        showtime.blocks.insert(id + 1, block.clone());
+    }
+}
+
+fn nobody() -> HoldId {
+    HoldId::new(GROUP, 99)
+}
+
+fn best(quantity: u32) -> BestSeats {
+    BestSeats { quantity, category: None, section: None, accessible: false, companion: false, together: true }
+}
+
+/// Everything that can be wrong with a change of a hold.
+fn change_rows() -> Vec<ShardRow> {
+    vec![
+        prepared(row!(ChangeHold, "HoldHasOrder", |_ask| {}), |world| {
+            world.shard.holds.get_mut(1).into_iter().for_each(|hold| hold.order = Some(OrderId::new(GROUP, 9)));
+        }),
+        prepared(row!(ChangeHold, "HoldIsOffer", |_ask| {}), |world| {
+            world.shard.holds.get_mut(1).into_iter().for_each(|hold| hold.offer = Some(OfferId::new(GROUP, 9)));
+        }),
+    ]
+}
+
+/// Everything that can be wrong with a new hold.
+fn hold_rows() -> Vec<ShardRow> {
+    vec![
+        row!(HoldSeats, "NoSuchShowtime", |ask| ask.showtime = another()),
+        // The standing of somebody else's ticket is not looked at, and a sale without a line ignores tickets.
+        apart(
+            row!(HoldSeats, "NoSuchTicket", |ask| ask.ticket = Some(TicketNumber(3))),
+            &["SaleRejects", "NotAdmitted"],
+        ),
+        apart(
+            prepared(row!(HoldSeats, "SaleRejects", |_ask| {}), |world| set_method(world, Method::Reject)),
+            &["NoSuchTicket"],
+        ),
+        row!(HoldSeats, "WrongQueueState", "5s org close", |_ask| {}),
+        row!(HoldSeats, "NotAdmitted", |ask| ask.ticket = None),
+        prepared(row!(HoldSeats, "BuyerLimit", |_ask| {}), |world| {
+            let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
+            showtime.buyers.get_mut(&user_id("ann")).unwrap().taken = 6;
+        }),
+    ]
+}
+
+fn hold_of(user: UserId, choice: SeatChoice) -> ShardCommand {
+    ShardCommand::HoldSeats(HoldSeats { showtime: SHOWTIME, user, ticket: Some(TICKET), channel: None, choice })
+}
+
+fn change_of(add: Option<SeatChoice>, remove: Option<SeatChoice>) -> ShardCommand {
+    ShardCommand::ChangeHold(ChangeHold { hold: HOLD, user: user_id("ann"), add, remove })
+}
+
+fn any_block(dice: &mut Dice, of: &Subject) -> BlockSeats {
+    let reason = if dice.one_in(20) { "" } else { "camera" }.into();
+    let (seats, channel) = (of.seats(dice), any::channel(dice));
+    BlockSeats { showtime: of.showtime, seats, reason, channel }
+}
