@@ -20,7 +20,7 @@
 //!   of things.
 //! - [`rules`]: which rules a group follows while two versions of the program serve it. `bounds`: how much a machine has
 //!   room for.
-//! - [`ids`], [`money`], [`time`]: the smallest parts. [`seat_map`]: the layout of a house, imported by [`plan`].
+//! - [`ids`], [`money`], [`time`]: the smallest parts. [`seat_map`]: the layout of a venue, imported by [`plan`].
 //! - [`shard`] and [`directory`]: the machines.
 //! - [`draw`] and [`merkle`]: what an outsider needs to check a draw.
 //! - `look`: queries that take several looks at the state. `search`: the search for events.

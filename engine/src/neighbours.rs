@@ -269,7 +269,7 @@ mod tests {
     }
 
     #[test]
-    fn generated_houses_have_the_aisles_that_they_mark() {
+    fn generated_venues_have_the_aisles_that_they_mark() {
         for json in [plan::theatre(), plan::arena(600).unwrap(), plan::arena(20_000).unwrap()] {
             let marked = json.matches(r#""gapAfter":true"#).count() + json.matches(r#""gapAfter": true"#).count();
             let map = plan::import(json.as_bytes()).unwrap();

@@ -9,7 +9,7 @@ use vestibule_engine::*;
 /// The group of the golden commands, from which the seeds are made.
 const GROUP: GroupId = GroupId(7);
 
-fn house() -> Arc<SeatMap> {
+fn venue() -> Arc<SeatMap> {
     let category = |name: &str| Category { name: name.into(), color: String::new() };
     let seat = |number: u32| Seat {
         number: number.to_string(),
@@ -32,7 +32,7 @@ fn shard(method: Method) -> Shard {
     let create = ShardCommand::CreateShowtime(CreateShowtime {
         showtime: ShowtimeId(7 << 48 | 1),
         organisation: OrganisationId(1),
-        seat_map: house(),
+        seat_map: venue(),
         prices: vec![euro, euro],
         sale,
         draw_secret: [1; 32],
@@ -51,7 +51,7 @@ fn directory() -> Directory {
         name: "Hall".into(),
         city: String::new(),
         country: String::new(),
-        map: house(),
+        map: venue(),
     };
     let details = EventDetails { title: "Aida".into(), ..EventDetails::default() };
     let mut directory = Directory::new(GroupId::DIRECTORY);

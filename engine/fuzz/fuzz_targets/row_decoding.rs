@@ -15,7 +15,7 @@ fn apply<M: StateMachine>(machine: &mut M, at: u64, commands: Vec<M::Command>) {
     }
 }
 
-fn house() -> Arc<SeatMap> {
+fn venue() -> Arc<SeatMap> {
     let seat = |number: u32| Seat {
         number: number.to_string(),
         guid: number.to_string(),
@@ -38,7 +38,7 @@ static SHARD_ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| {
     let (prequeue_at, opens_at) = (Some(Timestamp(0)), Some(Timestamp(100)));
     let sale = Sale { method: Method::Draw, prequeue_at, opens_at, waitlist: true, ..Sale::default() };
     let (organisation, prices, draw_secret) = (OrganisationId(1), vec![euro], [1; 32]);
-    let create = CreateShowtime { showtime, organisation, seat_map: house(), prices, sale, draw_secret };
+    let create = CreateShowtime { showtime, organisation, seat_map: venue(), prices, sale, draw_secret };
     let mut shard = Shard::new(GroupId(1));
     let join = |user| ShardCommand::JoinQueue(JoinQueue { showtime, user: UserId(user) });
     apply(&mut shard, 1, vec![ShardCommand::CreateShowtime(create)]);
@@ -90,7 +90,7 @@ static DIRECTORY_ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| {
     let mut directory = Directory::new(GroupId::DIRECTORY);
     let commands = vec![
         DirectoryCommand::CreateOrganisation(CreateOrganisation { by, name: "Opera".into() }),
-        DirectoryCommand::CreateVenue(CreateVenue { by, organisation, name, city, country, map: house() }),
+        DirectoryCommand::CreateVenue(CreateVenue { by, organisation, name, city, country, map: venue() }),
         DirectoryCommand::CreateEvent(CreateEvent { by, organisation, details }),
         DirectoryCommand::CreateUser(CreateUser { user, email, password_hash, name: "Ann".into() }),
         DirectoryCommand::RegisterNode(RegisterNode {

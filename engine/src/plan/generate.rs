@@ -14,7 +14,7 @@ const HALF_AISLE: i64 = 70;
 const SIDE_AISLE: i64 = 90;
 
 /// The plan of a theatre of 1,204 seats: stalls, circle and balcony, with curved rows, odd numbers left of the middle
-/// aisle and even ones right of it, as old houses count.
+/// aisle and even ones right of it, as old venues count.
 pub fn theatre() -> String {
     let categories =
         categories(&[("Premium", "#b8860b"), ("Stalls", "#8b1a1a"), ("Circle", "#1f4e79"), ("Balcony", "#4f6228")]);
@@ -143,7 +143,7 @@ pub fn arena(seats: usize) -> Result<String, PlanError> {
 
     // The rings: a third of the blocks along each of the left, the back and the right of the floor.
     let (mut inner, mut behind) = (2 * floor_side + 300, 0);
-    // A small house has few blocks, so that its rings lie close to the floor.
+    // A small venue has few blocks, so that its rings lie close to the floor.
     let sides = (seats / 5_000).clamp(3, 8);
     for (first_name, count, per_side) in [(101, lower, sides), (201, upper, sides + 2)] {
         let blocks = share(count, 3 * per_side);

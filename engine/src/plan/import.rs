@@ -4,7 +4,7 @@ use super::foreign::Foreign;
 use super::format::{Area as PlanArea, Category as PlanCategory, Plan, Position, Row, Seat as PlanSeat, Zone};
 use super::json::{List, Members, Part, Scalar};
 use super::names::{Known, Names};
-use super::place::{Place, Places};
+use super::place::{Namer, Place};
 use super::problems::{PlanProblems, excerpt};
 use super::remarks::{Answers, Question};
 use super::text::json_text;
@@ -60,7 +60,7 @@ pub fn import(json: &[u8]) -> Result<SeatMap, PlanError> {
 /// Reads a seating plan and adds general-admission areas to it: a plan without a seat of its own is fine then. Paths of
 /// `extra` begin with `areas[0]`, those of the plan with `zones`, `categories` or `name`.
 pub fn import_with_areas(json: &[u8], extra: &[ExtraArea]) -> Result<SeatMap, PlanError> {
-    read(json, extra).map(|house| house.map).map_err(|problems| {
+    read(json, extra).map(|imported| imported.map).map_err(|problems| {
         let first = problems.named.into_iter().next().expect("a refused plan has a problem");
         PlanError::new(first.path, first.message)
     })
@@ -99,7 +99,7 @@ pub fn read_answered(json: &[u8], extra: &[ExtraArea], answers: &Answers) -> Res
         Part::Is(inner) if plan.zones.is_absent => (inner, "layout."),
         _ => (&plan, ""),
     };
-    let mut draft = Draft::new(Places { plan, prefix });
+    let mut draft = Draft::new(Namer { plan, prefix });
     let (foreign, questions) = Foreign::read(plan, answers, &mut draft.warnings);
     draft.foreign = foreign;
     let name = draft.name(Place::Whole, "name", "the plan", &plan.name, NAME_LEN_MAX);
@@ -152,7 +152,7 @@ fn parse(json: &[u8]) -> Result<Plan, PlanProblems> {
 
 /// The map while it is being built.
 struct Draft<'a> {
-    places: Places<'a>,
+    namer: Namer<'a>,
     problems: PlanProblems,
     warnings: PlanProblems,
     categories: Vec<Category>,
@@ -179,9 +179,9 @@ struct Draft<'a> {
 type Point = [f64; 2];
 
 impl<'a> Draft<'a> {
-    fn new(places: Places<'a>) -> Self {
+    fn new(namer: Namer<'a>) -> Self {
         Self {
-            places,
+            namer,
             problems: PlanProblems::default(),
             warnings: PlanProblems::default(),
             categories: Vec::new(),
@@ -216,11 +216,11 @@ impl<'a> Draft<'a> {
     }
 
     fn problem(&mut self, place: Place, field: &str, message: impl Into<String>) {
-        self.problems.push(self.places.path(place, field), self.places.name(place), message.into());
+        self.problems.push(self.namer.path(place, field), self.namer.name(place), message.into());
     }
 
     fn warn(&mut self, place: Place, field: &str, message: impl Into<String>) {
-        self.warnings.push(self.places.path(place, field), self.places.name(place), message.into());
+        self.warnings.push(self.namer.path(place, field), self.namer.name(place), message.into());
     }
 
     /// Reports a value that should be a list, and items that should be objects.
@@ -369,13 +369,13 @@ impl<'a> Draft<'a> {
         if let (Some([section, row]), Some(number)) = (names, &number) {
             let label = seat_label(section, row, number);
             if let Some(&first) = self.labels.get(&label) {
-                let reason = format!("{} is called {label:?} already", self.places.name(Place::Seat(first)));
+                let reason = format!("{} is called {label:?} already", self.namer.name(Place::Seat(first)));
                 self.problem(place, "seat_number", reason);
             } else {
                 self.labels.insert(label, at);
                 let first = *self.chairs.entry(chair(section, row, number)).or_insert(at);
                 if first != at {
-                    let first = self.places.name(Place::Seat(first));
+                    let first = self.namer.name(Place::Seat(first));
                     self.warn(
                         place,
                         "seat_number",
@@ -508,7 +508,7 @@ impl<'a> Draft<'a> {
             match self.area_names.find(0, name) {
                 Known::No => {}
                 Known::Yes(first) => {
-                    let reason = format!("{} is called {name:?} already", self.places.name(self.area_places[first]));
+                    let reason = format!("{} is called {name:?} already", self.namer.name(self.area_places[first]));
                     self.problem(place, &field("name"), reason);
                 }
                 Known::LooksSame(_) => self.problem(place, &field("name"), looks_same("area", name)),

@@ -1,4 +1,4 @@
-//! The order of the house: which row of a list is in front, and which seats stand side by side.
+//! The order of the venue: which row of a list is in front, and which seats stand side by side.
 
 use super::ListedSeat;
 
@@ -26,7 +26,7 @@ pub(super) fn put_from_the_front<T>(rows: &mut Vec<(&str, T)>) {
     let names = || rows.iter().map(|(name, _)| *name);
     let is_roman = names().all(|name| name.chars().all(|letter| "IVX".contains(letter)));
     let is_text = names().is_sorted() || names().rev().is_sorted();
-    // AA, B, C are as the house has them. In A, AA, B the second is out of place.
+    // AA, B, C are as the venue has them. In A, AA, B the second is out of place.
     let is_between = rows.windows(2).any(|two| two[1].0.starts_with(two[0].0) || two[0].0.starts_with(two[1].0));
     if let Some(numbers) = numbers(names()) {
         sort_by_numbers(rows, numbers, |number| number);

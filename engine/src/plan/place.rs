@@ -19,13 +19,13 @@ pub(super) enum Place {
 
 /// Writes places as paths and in words.
 #[derive(Clone, Copy)]
-pub(super) struct Places<'a> {
+pub(super) struct Namer<'a> {
     pub(super) plan: &'a Plan,
     /// The path of the plan in the file.
     pub(super) prefix: &'static str,
 }
 
-impl Places<'_> {
+impl Namer<'_> {
     /// The path of a field, like `zones[2].rows[0].seats[14].category`.
     pub(super) fn path(self, place: Place, field: &str) -> String {
         let part = match place {

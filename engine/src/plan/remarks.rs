@@ -191,7 +191,7 @@ impl Source {
             (Sense::ForSale, _) if text.eq_ignore_ascii_case("x") => (0, false),
             (Sense::ForSale, Some(is_yes)) => (if is_yes { 0 } else { SEAT_KEPT_BACK }, true),
             (Sense::Names, _) => match remark(text) {
-                // “Reserved” is also what some houses call numbered seats, and a row may be called HC.
+                // “Reserved” is also what some venues call numbered seats, and a row may be called HC.
                 (flags, _) if flags == 0 || text.len() <= 2 => (0, true),
                 (flags, true) if flags & SEAT_KEPT_BACK == 0 => (flags, true),
                 _ => (0, false),

@@ -122,12 +122,12 @@ fn takes_a_plan_as_people_have_it() {
     for (what, change) in table {
         let mut plan = fixture();
         change(&mut plan);
-        let house = read(plan.to_string().as_bytes(), &[]).unwrap_or_else(|problems| panic!("{what}: {problems}"));
+        let imported = read(plan.to_string().as_bytes(), &[]).unwrap_or_else(|problems| panic!("{what}: {problems}"));
         seen += &format!("{what}\n");
-        let new = transcript(&house.map);
+        let new = transcript(&imported.map);
         let lines = new.lines().filter(|line| !usual.lines().any(|known| known == *line));
         lines.for_each(|line| seen += &format!("    {line}\n"));
-        house.warnings.named.iter().for_each(|warning| seen += &format!("    {warning}\n"));
+        imported.warnings.named.iter().for_each(|warning| seen += &format!("    {warning}\n"));
     }
     expect![[r#"
         a row whose seats were deleted

@@ -6,19 +6,19 @@ use crate::SeatId;
 impl Showtime {
     /// Whether a buyer with this channel may have the seat at a spot. Seats `given_back`, in order, count as free.
     fn is_open(&self, spot: u32, channel: Option<&str>, given_back: &[SeatId]) -> bool {
-        let seat = self.seats.house().seat(spot);
+        let seat = self.seats.layout().seat(spot);
         self.is_free(seat, channel) || given_back.binary_search(&seat).is_ok()
     }
 
     /// The free seats that a pick would leave alone, in order: both neighbours are taken or missing, one of them
     /// because of this pick. `pick` and `given_back` are in order too, and seats `given_back` count as free.
     pub(crate) fn left_alone(&self, pick: &[SeatId], channel: Option<&str>, given_back: &[SeatId]) -> Vec<SeatId> {
-        let house = self.seats.house();
+        let layout = self.seats.layout();
         let stays_open =
-            |&spot: &u32| self.is_open(spot, channel, given_back) && pick.binary_search(&house.seat(spot)).is_err();
-        let beside_pick = pick.iter().flat_map(|&seat| house.beside(house.spot(seat))).filter(stays_open);
-        let is_alone = |&spot: &u32| !house.beside(spot).any(|other| stays_open(&other));
-        let mut alone: Vec<SeatId> = beside_pick.filter(is_alone).map(|spot| house.seat(spot)).collect();
+            |&spot: &u32| self.is_open(spot, channel, given_back) && pick.binary_search(&layout.seat(spot)).is_err();
+        let beside_pick = pick.iter().flat_map(|&seat| layout.beside(layout.spot(seat))).filter(stays_open);
+        let is_alone = |&spot: &u32| !layout.beside(spot).any(|other| stays_open(&other));
+        let mut alone: Vec<SeatId> = beside_pick.filter(is_alone).map(|spot| layout.seat(spot)).collect();
         alone.sort_unstable();
         alone.dedup();
         alone
@@ -26,8 +26,8 @@ impl Showtime {
 
     /// Whether a seat is free to a buyer with this channel and no seat beside it is.
     pub(crate) fn is_alone(&self, seat: SeatId, channel: Option<&str>) -> bool {
-        let house = self.seats.house();
-        self.is_free(seat, channel) && !house.beside(house.spot(seat)).any(|spot| self.is_open(spot, channel, &[]))
+        let layout = self.seats.layout();
+        self.is_free(seat, channel) && !layout.beside(layout.spot(seat)).any(|spot| self.is_open(spot, channel, &[]))
     }
 
     /// Whether any pick of `quantity` seats free to a buyer with this channel leaves none alone. Seats `given_back`, in
@@ -37,7 +37,7 @@ impl Showtime {
         // possible.
         let all: u128 = (1 << (quantity + 1)) - 1;
         let mut possible: u128 = 1;
-        for stretch in &self.seats.house().stretches {
+        for stretch in &self.seats.layout().stretches {
             let mut run = 0;
             for spot in stretch.first..=stretch.first + stretch.len {
                 if stretch.spots().contains(&spot) && self.is_open(spot, channel, given_back) {

@@ -19,7 +19,7 @@
 
 use super::seating::BlockId;
 use super::seating::best_runs::{REMEMBERED_MAX, Run};
-use super::seating::layout::{House, RESERVED, Stretch, is_pair};
+use super::seating::layout::{Layout, RESERVED, Stretch, is_pair};
 use super::showtime::Showtime;
 use crate::{BestSeats, Refusal, SEAT_WHEELCHAIR, SeatId, SeatState};
 use std::cell::OnceCell;
@@ -60,7 +60,7 @@ impl Opened {
 /// A request for the best seats of one showtime.
 struct Wish<'a> {
     showtime: &'a Showtime,
-    house: &'a House,
+    layout: &'a Layout,
     quantity: u32,
     category: Option<u16>,
     section: Option<u16>,
@@ -96,7 +96,7 @@ impl<'a> Wish<'a> {
     fn new(showtime: &'a Showtime, quantity: u32, category: Option<u16>) -> Self {
         Self {
             showtime,
-            house: showtime.seats.house(),
+            layout: showtime.seats.layout(),
             quantity,
             category,
             section: None,
@@ -108,7 +108,7 @@ impl<'a> Wish<'a> {
     }
 
     fn is_free(&self, spot: u32) -> bool {
-        let (seats, seat) = (&self.showtime.seats, self.house.seat(spot));
+        let (seats, seat) = (&self.showtime.seats, self.layout.seat(spot));
         match seats.state(seat) {
             SeatState::Available => true,
             SeatState::Blocked => self.opened.as_ref().is_some_and(|opened| opened.contains(seats.block(seat))),
@@ -120,8 +120,8 @@ impl<'a> Wish<'a> {
     fn fits(&self, spot: u32) -> bool {
         let index = spot as usize;
         self.is_free(spot)
-            && self.category.is_none_or(|category| self.house.categories[index] == category)
-            && (self.need != Need::Nothing || self.house.flags[index] & RESERVED == 0)
+            && self.category.is_none_or(|category| self.layout.categories[index] == category)
+            && (self.need != Need::Nothing || self.layout.flags[index] & RESERVED == 0)
     }
 
     /// Word `number` of a stretch: a bit for each seat that can be part of the answer.
@@ -131,11 +131,11 @@ impl<'a> Wish<'a> {
             return fitting[word];
         }
         let is_seat_by_seat = self.opened.is_some()
-            || self.given_back.iter().any(|&seat| stretch.spots().contains(&self.house.spot(seat)))
+            || self.given_back.iter().any(|&seat| stretch.spots().contains(&self.layout.spot(seat)))
             || self.category.is_some_and(|category| stretch.category.is_none_or(|all| all != category));
         if !is_seat_by_seat {
             let free = self.showtime.seats.free_word(word);
-            return if self.need == Need::Nothing { free & !self.house.reserved[word] } else { free };
+            return if self.need == Need::Nothing { free & !self.layout.reserved[word] } else { free };
         }
         if self.category.is_some_and(|category| stretch.category.is_some_and(|all| all != category)) {
             return 0;
@@ -147,7 +147,7 @@ impl<'a> Wish<'a> {
 
     /// Whether these spots, which are side by side, have the special seats that are needed.
     fn has_need(&self, from: u32, to: u32) -> bool {
-        let flags = &self.house.flags[from as usize..to as usize];
+        let flags = &self.layout.flags[from as usize..to as usize];
         match self.need {
             Need::Nothing => true,
             Need::Space => flags.iter().any(|flags| flags & SEAT_WHEELCHAIR != 0),
@@ -160,8 +160,8 @@ impl<'a> Wish<'a> {
     fn with_need(&self) -> Vec<&Stretch> {
         let (numbers, wanted) = match self.need {
             Need::Nothing => return Vec::new(),
-            Need::Space => (&self.house.with_space, &self.house.spaces),
-            Need::SpaceAndCompanion => (&self.house.with_pair, &self.house.pairs),
+            Need::Space => (&self.layout.with_space, &self.layout.spaces),
+            Need::SpaceAndCompanion => (&self.layout.with_pair, &self.layout.pairs),
         };
         let has_need = |stretch: &&Stretch| {
             let words = stretch.len.div_ceil(64);
@@ -178,14 +178,14 @@ impl<'a> Wish<'a> {
                 fitting & (self.fitting_word(stretch, number) >> 1 | next << 63) != 0
             })
         };
-        let all = numbers.iter().map(|&number| &self.house.by_distance[number as usize]);
+        let all = numbers.iter().map(|&number| &self.layout.by_distance[number as usize]);
         all.filter(|stretch| self.section.is_none_or(|section| stretch.section == section)).filter(has_need).collect()
     }
 
     /// Computes the bits of all seats once, for steps that look at each stretch many times.
     fn look_at_all(&self) {
         let words = |stretch: &Stretch| 0..stretch.len.div_ceil(64);
-        let all = self.house.by_distance.iter();
+        let all = self.layout.by_distance.iter();
         // The bits lie in this order.
         let fitting = all.flat_map(|stretch| words(stretch).map(|number| self.fitting_word(stretch, number))).collect();
         self.fitting.get_or_init(|| fitting);
@@ -215,7 +215,7 @@ impl<'a> Wish<'a> {
     }
 
     fn stretches(&self) -> impl Iterator<Item = &Stretch> {
-        self.house.by_distance.iter().filter(|stretch| self.section.is_none_or(|section| stretch.section == section))
+        self.layout.by_distance.iter().filter(|stretch| self.section.is_none_or(|section| stretch.section == section))
     }
 
     /// The runs of `quantity` fitting seats of a stretch of 64 seats at most: a bit for the first seat of each.
@@ -286,7 +286,7 @@ impl<'a> Wish<'a> {
         if stretch.len < quantity {
             return best;
         }
-        let run_at = |first: u32| Run { distance: self.house.distance(first, first + quantity), first };
+        let run_at = |first: u32| Run { distance: self.layout.distance(first, first + quantity), first };
         let is_right = |first: u32| {
             !(spare_alone && self.leaves_alone(stretch, first, first + quantity))
                 && (!must || self.has_need(first, first + quantity))
@@ -343,7 +343,7 @@ impl<'a> Wish<'a> {
         let is_plain = self.need == Need::Nothing && self.opened.is_none() && self.given_back.is_empty();
         let runs = self.showtime.seats.best_runs(self.quantity, spare_alone).filter(|_| is_plain)?;
         let mut best: Option<Run> = None;
-        for ((distances, stale), stretches) in runs.chunks().zip(self.house.by_distance.chunks(64)) {
+        for ((distances, stale), stretches) in runs.chunks().zip(self.layout.by_distance.chunks(64)) {
             // Every further stretch is at least as far away: nothing better is to come.
             let nearest = stretches[0].nearest.saturating_mul(u64::from(self.quantity));
             if best.is_some_and(|best| nearest > best.distance) {
@@ -396,7 +396,7 @@ impl<'a> Wish<'a> {
     /// Step 3: two parts in neighbouring rows, the larger as large as can be.
     fn split(&self, with_need: &[&Stretch]) -> Option<Vec<u32>> {
         let mut rows: Vec<(u16, u32, Vec<&Stretch>)> = Vec::new();
-        for stretch in &self.house.stretches {
+        for stretch in &self.layout.stretches {
             if self.section.is_some_and(|section| stretch.section != section) {
                 continue;
             }
@@ -490,7 +490,7 @@ impl<'a> Wish<'a> {
                 let mut word = self.fitting_word(stretch, number);
                 while word != 0 {
                     let spot = stretch.first + 64 * number + word.trailing_zeros();
-                    spots.push((!first.contains(&spot), self.house.distance(spot, spot + 1), spot));
+                    spots.push((!first.contains(&spot), self.layout.distance(spot, spot + 1), spot));
                     word &= word - 1;
                 }
             }
@@ -537,7 +537,7 @@ impl Showtime {
             for spare_alone in [true, false] {
                 let mut runs = self.seats.take_best_runs(quantity, spare_alone);
                 let wish = Wish::new(self, quantity, None);
-                runs.refresh(|stretch| wish.best_of(&wish.house.by_distance[stretch], quantity, spare_alone, false));
+                runs.refresh(|stretch| wish.best_of(&wish.layout.by_distance[stretch], quantity, spare_alone, false));
                 self.seats.put_best_runs(runs);
             }
         }
@@ -549,7 +549,7 @@ impl Showtime {
             for spare_alone in [true, false] {
                 let Some(runs) = self.seats.best_runs(quantity, spare_alone) else { continue };
                 let wish = Wish::new(self, quantity, None);
-                runs.check(|stretch| wish.best_of(&wish.house.by_distance[stretch], quantity, spare_alone, false))?;
+                runs.check(|stretch| wish.best_of(&wish.layout.by_distance[stretch], quantity, spare_alone, false))?;
             }
         }
         let categories = (0..self.seats.counts.len()).map(|category| Some(category as u16));
@@ -585,7 +585,7 @@ impl Showtime {
             if best.together { None } else { wish.split(&with_need).or_else(|| wish.scattered(&with_need)) }
         });
         let mut seats: Vec<SeatId> =
-            found.ok_or(Refusal::NoSeatsFit)?.into_iter().map(|spot| wish.house.seat(spot)).collect();
+            found.ok_or(Refusal::NoSeatsFit)?.into_iter().map(|spot| wish.layout.seat(spot)).collect();
         seats.sort_unstable();
         Ok(seats)
     }
@@ -599,7 +599,7 @@ impl Showtime {
     pub(crate) fn refresh_free_room(&mut self, category: Option<u16>) {
         let mut room = self.seats.take_free_room(category);
         let wish = Wish::new(self, 1, category);
-        room.refresh(|stretch| wish.room_in(&wish.house.by_distance[stretch]));
+        room.refresh(|stretch| wish.room_in(&wish.layout.by_distance[stretch]));
         self.seats.put_free_room(category, room);
     }
 

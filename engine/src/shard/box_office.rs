@@ -1,5 +1,5 @@
 //! Queries of a box office: orders, figures, sales by day, and blocked seats. Each goes through the orders in several
-//! looks, because a house sells a hundred thousand.
+//! looks, because a venue sells a hundred thousand.
 
 use super::Shard;
 use super::seating::BlockId;

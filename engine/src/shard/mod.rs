@@ -137,7 +137,7 @@ impl Shard {
     }
 
     fn apply_one(&mut self, envelope: &Envelope<ShardCommand>) -> Reply {
-        self.settle();
+        self.run_due();
         let command = &envelope.command;
         let reply = match self.state.recall(envelope.request, |bytes| codec::encode_into(command, bytes)) {
             Recalled::Answered(reply) => reply,
@@ -161,7 +161,7 @@ impl Shard {
         assert!(result.is_ok() || events.0.is_empty(), "a refused command leaves no trace");
         self.record(&mut events);
         self.events = events;
-        self.settle();
+        self.run_due();
         result
     }
 
@@ -207,7 +207,7 @@ impl Shard {
     }
 
     /// Executes everything that is due, in order of time.
-    fn settle(&mut self) {
+    fn run_due(&mut self) {
         self.offers_left = self.state.bounds.offers_per_step;
         while let Some(due) = self.deadlines.pop_due(self.state.now) {
             let mut events = std::mem::take(&mut self.events);
@@ -276,7 +276,7 @@ impl StateMachine for Shard {
     fn apply(&mut self, at: Timestamp, batch: &[Envelope<ShardCommand>]) -> Vec<Reply> {
         self.state.advance(at);
         self.bridge_outage();
-        self.settle();
+        self.run_due();
         self.state.forget_events();
         batch.iter().map(|envelope| self.apply_one(envelope)).collect()
     }

@@ -137,7 +137,7 @@ impl Registrar {
         let mut draw_secret = [0; 32];
         draw_secret[..16].copy_from_slice(&self.dice.wide().to_le_bytes());
         let (prices, sale) = (super::house::prices(&self.house.seat_map), Sale::default());
-        // Some evening, an hour after another show of the house.
+        // Some evening, an hour after another show in the venue.
         let day = Duration::from_secs(86_400) * (1 + u32::from(draw_secret[0]));
         let ask = ScheduleShowtime {
             by: BY,

@@ -9,7 +9,7 @@ fn number<T>(list: &[T]) -> u64 {
     list.len() as u64 + 1
 }
 
-fn place(number: u64) -> usize {
+fn index_of(number: u64) -> usize {
     (number as usize).wrapping_sub(1)
 }
 
@@ -69,7 +69,7 @@ impl Model {
     }
 
     pub(super) fn organisation(&self, id: OrganisationId) -> Result<&OrganisationRecord, Refusal> {
-        self.organisations.get(place(id.0)).ok_or(Refusal::NoSuchOrganisation)
+        self.organisations.get(index_of(id.0)).ok_or(Refusal::NoSuchOrganisation)
     }
 
     pub(super) fn create_organisation(&mut self, ask: &CreateOrganisation) -> Result<Outcome, Refusal> {
@@ -89,7 +89,7 @@ impl Model {
             return Ok(Outcome::Stored { version });
         }
         let (name, version) = (ask.name.clone(), version + 1);
-        self.organisations[place(organisation.0)] = OrganisationRecord { organisation, name, version };
+        self.organisations[index_of(organisation.0)] = OrganisationRecord { organisation, name, version };
         self.tell(Event::OrganisationUpdated { organisation });
         Ok(Outcome::Stored { version })
     }
@@ -123,7 +123,7 @@ impl Model {
         ask.country.iter().try_for_each(|text| check_typed(self.level, "country", text, 0, 200))?;
         ask.map.as_ref().map_or(Ok(()), |map| check_map(map, self.level))?;
         let ModelVenue { record: old, mut maps, time_zone } =
-            self.venues.get(place(ask.venue.0)).ok_or(Refusal::NoSuchVenue)?.clone();
+            self.venues.get(index_of(ask.venue.0)).ok_or(Refusal::NoSuchVenue)?.clone();
         check_version(ask.expected_version, old.version)?;
         let mut new = old.clone();
         ask.name.iter().for_each(|name| new.name = name.clone());
@@ -140,13 +140,13 @@ impl Model {
             self.tell(Event::VenueUpdated { venue: ask.venue, version: new.seat_map_version });
         }
         let version = new.version;
-        self.venues[place(ask.venue.0)] = ModelVenue { record: new, maps, time_zone };
+        self.venues[index_of(ask.venue.0)] = ModelVenue { record: new, maps, time_zone };
         Ok(Outcome::Stored { version })
     }
 
     pub(super) fn describe_venue(&mut self, ask: &DescribeVenue) -> Result<Outcome, Refusal> {
         check_len("timeZone", &ask.time_zone, 1, 64)?;
-        let venue = self.venues.get_mut(place(ask.venue.0)).ok_or(Refusal::NoSuchVenue)?;
+        let venue = self.venues.get_mut(index_of(ask.venue.0)).ok_or(Refusal::NoSuchVenue)?;
         let (version, zone) = (venue.record.seat_map_version, Some(ask.time_zone.clone()));
         if venue.time_zone != zone {
             venue.time_zone = zone;
@@ -240,7 +240,7 @@ impl Model {
         // The settings have a check of their own, with tests of its own.
         ask.sale.validate()?;
         check_each_price(&ask.prices)?;
-        let venue = self.venues.get(place(ask.venue.0)).ok_or(Refusal::NoSuchVenue)?.record.clone();
+        let venue = self.venues.get(index_of(ask.venue.0)).ok_or(Refusal::NoSuchVenue)?.record.clone();
         let organisation = self.events.get(&ask.event).ok_or(Refusal::NoSuchEvent)?.organisation;
         if venue.organisation != organisation {
             return Err(Refusal::NoSuchVenue);
@@ -304,10 +304,10 @@ impl Model {
     }
 
     pub(in crate::directory) fn venue(&self, id: VenueId) -> Option<&ModelVenue> {
-        self.venues.get(place(id.0))
+        self.venues.get(index_of(id.0))
     }
 
     pub(super) fn seat_map(&self, venue: VenueId, version: u32) -> Option<Arc<SeatMap>> {
-        self.venue(venue)?.maps.get(place(version.into())).cloned()
+        self.venue(venue)?.maps.get(index_of(version.into())).cloned()
     }
 }

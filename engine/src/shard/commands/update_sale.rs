@@ -49,7 +49,7 @@ impl Shard {
         let (rules, now) = (self.state.rules(), self.state.now);
         if sale != before {
             let showtime = self.showtime_mut(id);
-            showtime.line.settle_credit(now, &before);
+            showtime.line.count_credit(now, &before);
             showtime.line.clamp_credit(&sale);
             if sale.admission.rate_per_minute != before.admission.rate_per_minute {
                 showtime.line.measure_anew(now);

@@ -39,7 +39,7 @@ pub(crate) struct Step {
 
 impl Line {
     /// Counts the credit up to `now`, before the rate changes.
-    pub(crate) fn settle_credit(&mut self, now: Timestamp, sale: &Sale) {
+    pub(crate) fn count_credit(&mut self, now: Timestamp, sale: &Sale) {
         let grown = u128::from((now - self.head.credit_at).0) * u128::from(sale.admission.rate_per_minute);
         let grown = u64::try_from(grown).unwrap_or(u64::MAX);
         self.head.credit = self.head.credit.saturating_add(grown).min(credit_max(sale));
@@ -77,7 +77,7 @@ impl Line {
         if self.next_step(sale, free).is_none_or(|at| at > now) {
             return Step { again: Vec::new(), segment: None, claim_by };
         }
-        self.settle_credit(now, sale);
+        self.count_credit(now, sale);
         let wanted = (self.head.credit / CALL_COST).min(self.room(sale, free)).min(self.waiting());
         assert!(wanted > 0, "a step was due and calls nobody");
         self.head.stepped_at = Some(now);

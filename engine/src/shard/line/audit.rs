@@ -14,7 +14,7 @@ impl Line {
     /// Checks that the segments follow each other and end at the cursor.
     pub(super) fn check_segments(&self) -> Result<(), String> {
         let head = &self.head;
-        let mut next = head.settled.saturating_add(1);
+        let mut next = head.dropped_to.saturating_add(1);
         for number in head.first_segment..head.next_segment {
             let segment = self.segments.get(number).ok_or("a segment is missing")?;
             if segment.from != next || segment.to < segment.from {

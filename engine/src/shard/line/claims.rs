@@ -79,7 +79,7 @@ impl Line {
         while let Some(segment) = self.segments.get(self.head.first_segment)
             && segment.is_over
         {
-            self.head.settled = segment.to;
+            self.head.dropped_to = segment.to;
             self.segments.remove(self.head.first_segment);
             self.head.first_segment += 1;
         }

@@ -66,7 +66,7 @@ pub(crate) struct LineHead {
     /// The last place called.
     pub(crate) cursor: u64,
     /// Up to this place every segment is over and dropped.
-    settled: u64,
+    dropped_to: u64,
     first_segment: u64,
     next_segment: u64,
     /// Credit for calls at `credit_at`. One call costs `CALL_COST`, see [`admission`].
@@ -179,7 +179,7 @@ impl Line {
             joined: 0,
             entrants: 0,
             cursor: 0,
-            settled: 0,
+            dropped_to: 0,
             first_segment: 0,
             next_segment: 0,
             credit: 0,
@@ -319,7 +319,7 @@ impl Line {
 
     /// The segment in which a place was called, unless it is over and dropped.
     fn segment_of(&self, place: u64) -> Option<(u64, &Segment)> {
-        if place <= self.head.settled {
+        if place <= self.head.dropped_to {
             return None;
         }
         let (mut low, mut high) = (self.head.first_segment, self.head.next_segment);

@@ -1,6 +1,6 @@
 //! What belongs to no showtime: remembered requests, sinks, limits, and the events that are kept.
 
-use super::house::House;
+use super::layout::Layout;
 use super::{Model, bounds, check_len};
 use crate::*;
 
@@ -152,7 +152,7 @@ impl Model {
             for show in self.shows.values_mut() {
                 if is_raised {
                     show.skips_leavers = true;
-                    show.house = House::new(&show.created.seat_map, true);
+                    show.layout = Layout::new(&show.created.seat_map, true);
                 }
                 if show.counted_since.is_some() {
                     show.count_anew(self.now);

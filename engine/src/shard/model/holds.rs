@@ -1,6 +1,6 @@
 //! Seats: who has them, holding them, releasing them, blocking them.
 
-use super::house::{Need, Wanted};
+use super::layout::{Need, Wanted};
 use super::show::{At, ModelBlock, Show};
 use super::{Model, bounds, check_len, size};
 use crate::*;
@@ -52,7 +52,7 @@ fn named(show: &Show, choice: &SeatChoice) -> Result<Places, Refusal> {
     let mut places = Places::default();
     match choice {
         SeatChoice::Named(seats) => {
-            if let Some(seat) = seats.iter().find(|seat| seat.0 as usize >= show.house.spots.len()) {
+            if let Some(seat) = seats.iter().find(|seat| seat.0 as usize >= show.layout.spots.len()) {
                 return Err(Refusal::NoSuchSeat(*seat));
             }
             places.seats = distinct(seats)?.into();
@@ -204,7 +204,7 @@ impl Model {
 
     /// The free seats that are blocked for everybody but this channel.
     pub(crate) fn kept_for(&self, id: ShowtimeId, channel: &String) -> Vec<SeatId> {
-        let seats = (0..self.shows[&id].house.spots.len() as u32).map(SeatId);
+        let seats = (0..self.shows[&id].layout.spots.len() as u32).map(SeatId);
         let is_kept = |seat: &SeatId| !self.is_free(id, *seat, None) && self.is_free(id, *seat, Some(channel));
         seats.filter(is_kept).collect()
     }
@@ -217,7 +217,7 @@ impl Model {
 
     /// Whether a seat is reserved for the waitlist.
     fn is_promised(&self, id: ShowtimeId, promised: &[Option<u16>], seat: SeatId) -> bool {
-        let spot = &self.shows[&id].house.spots[seat.0 as usize];
+        let spot = &self.shows[&id].layout.spots[seat.0 as usize];
         let is_special = spot.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) != 0;
         (promised.contains(&None) || promised.contains(&Some(spot.category)))
             && self.is_free(id, seat, None)
@@ -234,10 +234,10 @@ impl Model {
 
     /// The best seats for a request. The state of every seat is looked up once.
     pub(super) fn best(&self, id: ShowtimeId, wanted: &Wanted, channel: Option<&String>) -> Option<Vec<SeatId>> {
-        let house = &self.shows[&id].house;
+        let layout = &self.shows[&id].layout;
         let open: Vec<bool> =
-            (0..house.spots.len() as u32).map(|seat| self.is_free(id, SeatId(seat), channel)).collect();
-        house.best(wanted, &|seat| open[seat as usize])
+            (0..layout.spots.len() as u32).map(|seat| self.is_free(id, SeatId(seat), channel)).collect();
+        layout.best(wanted, &|seat| open[seat as usize])
     }
 
     pub(super) fn hold(&mut self, ask: &HoldSeats) -> Result<Outcome, Refusal> {
@@ -282,8 +282,8 @@ impl Model {
             SeatChoice::Named(_) if sale.prevent_orphans => {
                 let is_open = |seat: u32| self.is_free(id, SeatId(seat), ask.channel.as_ref());
                 let pick: Vec<u32> = places.seats.iter().map(|seat| seat.0).collect();
-                let alone = show.house.alone_after(&pick, &is_open);
-                if !alone.is_empty() && show.house.can_spare(pick.len(), &is_open) {
+                let alone = show.layout.alone_after(&pick, &is_open);
+                if !alone.is_empty() && show.layout.can_spare(pick.len(), &is_open) {
                     return Err(Refusal::LeavesOrphan { seats: alone });
                 }
             }
@@ -446,13 +446,13 @@ impl Model {
         set(self, &kept);
         let mut alone = {
             let is_open = |seat: u32| self.is_free(id, SeatId(seat), channel);
-            self.shows[&id].house.alone_after(&pick, &is_open)
+            self.shows[&id].layout.alone_after(&pick, &is_open)
         };
         alone.retain(|seat| !were_alone.contains(seat));
         set(self, &Places::default());
         let can_spare = || {
             let is_open = |seat: u32| self.is_free(id, SeatId(seat), channel);
-            self.shows[&id].house.can_spare(pick.len(), &is_open)
+            self.shows[&id].layout.can_spare(pick.len(), &is_open)
         };
         let leaves_alone = sale.prevent_orphans && !alone.is_empty() && can_spare();
         set(self, &kept);
@@ -495,10 +495,10 @@ impl Model {
 
     /// Free seats without a free seat beside them.
     fn alone_now(&self, id: ShowtimeId, channel: Option<&String>) -> Vec<SeatId> {
-        let house = &self.shows[&id].house;
+        let layout = &self.shows[&id].layout;
         let is_open = |seat: u32| self.is_free(id, SeatId(seat), channel);
-        let seats = 0..house.spots.len() as u32;
-        let alone = seats.filter(|seat| is_open(*seat) && !house.neighbours(*seat).into_iter().any(is_open));
+        let seats = 0..layout.spots.len() as u32;
+        let alone = seats.filter(|seat| is_open(*seat) && !layout.neighbours(*seat).into_iter().any(is_open));
         alone.map(SeatId).collect()
     }
 
@@ -594,7 +594,7 @@ impl Model {
     }
 
     fn check_seats(&self, id: ShowtimeId, seats: &[SeatId]) -> Result<(), Refusal> {
-        let count = self.show(id)?.house.spots.len();
+        let count = self.show(id)?.layout.spots.len();
         match seats.iter().find(|seat| seat.0 as usize >= count) {
             Some(seat) => Err(Refusal::NoSuchSeat(*seat)),
             None => Ok(()),

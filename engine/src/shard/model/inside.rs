@@ -36,7 +36,7 @@ impl Model {
                 let blocks = show.blocks.iter().filter(|block| is_wanted(&block.channel));
                 blocks.flat_map(|block| &block.seats).filter(is_free).count() as u32
             };
-            let available = show.house.spots.len() as u32 + areas - taken - blocked(|_| true);
+            let available = show.layout.spots.len() as u32 + areas - taken - blocked(|_| true);
             let behind_codes = blocked(|channel| channel.is_some());
             let show = self.show_mut(id);
             show.sells_openly |= available > 0 && show.state == QueueState::Open;

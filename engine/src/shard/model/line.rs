@@ -140,7 +140,7 @@ impl Model {
     pub(super) fn admit(&mut self, id: ShowtimeId) {
         let (now, look_ups) = (self.now, self.bounds.look_ups_per_step);
         let show = self.show_mut(id);
-        show.settle_credit(now);
+        show.count_credit(now);
         let count = (show.credit / CALL).min(u128::from(show.room())) as usize;
         let mut again = show.back();
         again.truncate(count);

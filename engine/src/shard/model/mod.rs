@@ -2,7 +2,7 @@
 //! in advance, nothing sorted by due time. After every command, replies, events and state of the machine must equal
 //! those of the model.
 //!
-//! [`show`] is one showtime in its simplest form, [`house`] its seats. The commands are sorted by topic into [`group`],
+//! [`show`] is one showtime in its simplest form, [`layout`] its seats. The commands are sorted by topic into [`group`],
 //! [`sale`], [`line`], [`holds`], [`money`] and [`waitlist`]; [`views`] answers queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
@@ -10,9 +10,9 @@
 
 mod group;
 mod holds;
-mod house;
 mod inside;
 mod late;
+mod layout;
 mod line;
 mod money;
 mod sale;
@@ -224,7 +224,7 @@ impl Model {
         let result = self.execute(&envelope.command);
         self.offer();
         self.look_at_seats();
-        self.settle();
+        self.run_due();
         let reply = Reply { result, replayed: false };
         self.remember(envelope, &reply);
         self.forget_requests();
@@ -235,7 +235,7 @@ impl Model {
     fn advance(&mut self, at: Timestamp) {
         self.now = self.now.max(at);
         self.bridge_outage();
-        self.settle();
+        self.run_due();
         self.forget();
     }
 
@@ -280,7 +280,7 @@ impl Model {
     }
 
     /// Executes everything that is due, one after the other.
-    fn settle(&mut self) {
+    fn run_due(&mut self) {
         self.offers_left = self.bounds.offers_per_step;
         while let Some((_, due)) = self.dues().into_iter().filter(|due| due.0 <= self.now).min() {
             match due {

@@ -96,7 +96,7 @@ impl Model {
         }
         if *old != new {
             let show = self.show_mut(ask.showtime);
-            show.settle_credit(now);
+            show.count_credit(now);
             if show.sale.admission.rate_per_minute != new.admission.rate_per_minute {
                 show.count_anew(now);
             }

@@ -1,6 +1,6 @@
 //! One showtime in its simplest form.
 
-use super::house::House;
+use super::layout::Layout;
 use crate::*;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -72,7 +72,7 @@ pub(super) struct ModelBlock {
 #[derive(Debug, Clone)]
 pub(crate) struct Show {
     pub(super) created: CreateShowtime,
-    pub(crate) house: House,
+    pub(crate) layout: Layout,
     pub(crate) sale: Sale,
     pub(crate) state: QueueState,
     pub(super) message: Option<String>,
@@ -145,7 +145,7 @@ impl Show {
     pub(super) fn new(created: &CreateShowtime, level: Level) -> Self {
         Self {
             created: created.clone(),
-            house: House::new(&created.seat_map, level >= 2),
+            layout: Layout::new(&created.seat_map, level >= 2),
             sale: created.sale.clone(),
             state: QueueState::Scheduled,
             message: None,
@@ -235,7 +235,7 @@ impl Show {
     /// The price of these places.
     pub(super) fn price(&self, places: &Places) -> Money {
         let map = &self.created.seat_map;
-        let seats = places.seats.iter().map(|seat| (self.house.spots[seat.0 as usize].category, 1));
+        let seats = places.seats.iter().map(|seat| (self.layout.spots[seat.0 as usize].category, 1));
         let areas = places.areas.iter().map(|&(area, count)| (map.areas[usize::from(area.0)].category.0, count));
         let sum = seats
             .chain(areas)
@@ -280,7 +280,7 @@ impl Show {
     }
 
     /// Counts the credit up to now.
-    pub(super) fn settle_credit(&mut self, now: Timestamp) {
+    pub(super) fn count_credit(&mut self, now: Timestamp) {
         let grown = u128::from((now - self.credit_at).0) * u128::from(self.sale.admission.rate_per_minute);
         self.credit += grown;
         self.credit_at = now;

@@ -1,6 +1,6 @@
 //! The waitlist: who waits, and what is offered.
 
-use super::house::{Need, Wanted};
+use super::layout::{Need, Wanted};
 use super::{Model, bounds};
 use crate::*;
 

@@ -46,7 +46,7 @@ impl Stretch {
 
 /// The seats of a showtime, laid out for searching.
 #[derive(Debug)]
-pub(crate) struct House {
+pub(crate) struct Layout {
     /// In order of spots.
     pub(crate) stretches: Vec<Stretch>,
     /// The same, the nearest first, then in order of spots.
@@ -95,7 +95,7 @@ impl Order {
 /// Seats that are only chosen for buyers who ask for them.
 pub(crate) const RESERVED: u8 = SEAT_WHEELCHAIR | SEAT_COMPANION;
 
-impl House {
+impl Layout {
     /// With `seats_by_place`, seats are side by side if their positions are; without, if the plan lists them so.
     pub(crate) fn new(map: &SeatMap, seats_by_place: bool) -> Self {
         let (focus_x, focus_y) = focus(map);
@@ -104,7 +104,7 @@ impl House {
             (dx * dx + dy * dy).isqrt()
         };
         let count = map.seat_count();
-        let mut house = Self {
+        let mut layout = Self {
             stretches: Vec::new(),
             by_distance: Vec::new(),
             order: None,
@@ -119,7 +119,7 @@ impl House {
             with_space: Vec::new(),
             with_pair: Vec::new(),
         };
-        house.sums.push(0);
+        layout.sums.push(0);
         let mut seat_at = Vec::with_capacity(count);
         let (mut row_number, mut sum, mut first_seat) = (0, 0, 0);
         for (position, section) in map.sections.iter().enumerate() {
@@ -132,39 +132,39 @@ impl House {
             for placed in if seats_by_place { by_place(section) } else { as_listed(section) } {
                 let listed = &section.rows[placed.row].seats;
                 for part in placed.seats.split_inclusive(|&(_, has_aisle)| has_aisle) {
-                    let number = house.stretches.len() as u32;
+                    let number = layout.stretches.len() as u32;
                     let first = seat_at.len() as u32;
                     let seats = || part.iter().map(|&(seat, _)| &listed[seat]);
                     let away: Vec<u64> = seats().map(|seat| distance(seat.x, seat.y)).collect();
                     let (nearest, valley) = valley(&away);
                     for (seat, away) in seats().zip(away) {
                         sum += away;
-                        house.sums.push(sum);
-                        house.stretch_of.push(number);
-                        house.categories.push(seat.category.0);
-                        house.flags.push(seat.flags);
+                        layout.sums.push(sum);
+                        layout.stretch_of.push(number);
+                        layout.categories.push(seat.category.0);
+                        layout.flags.push(seat.flags);
                     }
                     seat_at.extend(part.iter().map(|&(seat, _)| SeatId(first_seats[placed.row] + seat as u32)));
                     let (len, word, rank) = (part.len() as u32, 0, 0);
                     let (section, row) = (section_number, row_number);
                     let category = listed[part[0].0].category.0;
                     let category = seats().all(|seat| seat.category.0 == category).then_some(category);
-                    house.stretches.push(Stretch { first, len, word, rank, section, row, category, nearest, valley });
+                    layout.stretches.push(Stretch { first, len, word, rank, section, row, category, nearest, valley });
                 }
                 row_number += 1;
             }
         }
-        house.order = Order::new(seat_at);
-        let mut order: Vec<u32> = (0..house.stretches.len() as u32).collect();
-        order.sort_by_key(|&number| (house.stretches[number as usize].nearest, number));
+        layout.order = Order::new(seat_at);
+        let mut order: Vec<u32> = (0..layout.stretches.len() as u32).collect();
+        order.sort_by_key(|&number| (layout.stretches[number as usize].nearest, number));
         // Bits lie in the order in which the search walks.
         for (number, rank) in order.into_iter().zip(0..) {
-            let stretch = &mut house.stretches[number as usize];
+            let stretch = &mut layout.stretches[number as usize];
             stretch.rank = rank;
-            stretch.word = house.words as u32;
-            house.words += stretch.len.div_ceil(64) as usize;
-            house.by_distance.push(stretch.clone());
-            let flags: Vec<u8> = stretch.spots().map(|spot| house.flags[spot as usize]).collect();
+            stretch.word = layout.words as u32;
+            layout.words += stretch.len.div_ceil(64) as usize;
+            layout.by_distance.push(stretch.clone());
+            let flags: Vec<u8> = stretch.spots().map(|spot| layout.flags[spot as usize]).collect();
             let bits = |is: &dyn Fn(usize) -> bool| {
                 let words = (0..flags.len()).step_by(64).map(|from| from..flags.len().min(from + 64));
                 let word = |seats: std::ops::Range<usize>| {
@@ -174,13 +174,13 @@ impl House {
             };
             let spaces = bits(&|seat| flags[seat] & SEAT_WHEELCHAIR != 0);
             let pairs = bits(&|seat| flags.get(seat + 1).is_some_and(|&next| is_pair(flags[seat], next)));
-            house.with_space.extend(spaces.iter().any(|&word| word != 0).then_some(rank));
-            house.with_pair.extend(pairs.iter().any(|&word| word != 0).then_some(rank));
-            house.reserved.extend(bits(&|seat| flags[seat] & RESERVED != 0));
-            house.spaces.extend(spaces);
-            house.pairs.extend(pairs);
+            layout.with_space.extend(spaces.iter().any(|&word| word != 0).then_some(rank));
+            layout.with_pair.extend(pairs.iter().any(|&word| word != 0).then_some(rank));
+            layout.reserved.extend(bits(&|seat| flags[seat] & RESERVED != 0));
+            layout.spaces.extend(spaces);
+            layout.pairs.extend(pairs);
         }
-        house
+        layout
     }
 
     /// How many seats.

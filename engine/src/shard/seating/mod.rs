@@ -14,7 +14,7 @@ use crate::row::{CorruptRow, ROW_VERSION, Row, RowWriter, row_key};
 use crate::{SeatId, SeatMap, SeatState};
 use best_runs::BestRuns;
 use free_room::FreeRoom;
-use layout::House;
+use layout::Layout;
 use std::collections::BTreeMap;
 
 /// Seats per page.
@@ -86,8 +86,8 @@ impl Counts {
 #[derive(Debug)]
 pub(crate) struct Seats {
     seats: Vec<Seat>,
-    house: House,
-    /// One bit per seat: whether it is available. See [`House::bit`].
+    layout: Layout,
+    /// One bit per seat: whether it is available. See [`Layout::bit`].
     free: Vec<u64>,
     /// Seats and places by category and state.
     pub(crate) counts: Vec<Counts>,
@@ -99,37 +99,37 @@ pub(crate) struct Seats {
 }
 
 impl Seats {
-    /// All seats and places, available. For `seats_by_place` see [`House::new`].
+    /// All seats and places, available. For `seats_by_place` see [`Layout::new`].
     pub(crate) fn new(map: &SeatMap, seats_by_place: bool) -> Self {
-        let house = House::new(map, seats_by_place);
+        let layout = Layout::new(map, seats_by_place);
         let mut counts = vec![Counts::default(); map.categories.len()];
-        for &category in &house.categories {
+        for &category in &layout.categories {
             counts[usize::from(category)].add(SeatState::Available, 1);
         }
         for area in &map.areas {
             counts[usize::from(area.category.0)].add(SeatState::Available, area.capacity);
         }
-        let seats = vec![Seat::default(); house.len()];
+        let seats = vec![Seat::default(); layout.len()];
         let dirty = PageSet::full(seats.len().div_ceil(PAGE_LEN));
         let rooms = std::iter::repeat_with(|| None).take(1 + counts.len()).collect();
-        let mut seats = Self { seats, house, free: Vec::new(), counts, dirty, best_runs: Vec::new(), rooms };
+        let mut seats = Self { seats, layout, free: Vec::new(), counts, dirty, best_runs: Vec::new(), rooms };
         seats.find_free();
         seats
     }
 
     /// Lays out the same seats by other rules.
     pub(crate) fn lay_out(&mut self, map: &SeatMap, seats_by_place: bool) {
-        self.house = House::new(map, seats_by_place);
+        self.layout = Layout::new(map, seats_by_place);
         self.best_runs.clear();
         self.rooms.iter_mut().for_each(|room| *room = None);
         self.find_free();
     }
 
     fn find_free(&mut self) {
-        self.free = vec![0; self.house.words];
+        self.free = vec![0; self.layout.words];
         for spot in 0..self.seats.len() as u32 {
-            let (word, bit) = self.house.bit(spot);
-            self.free[word] |= u64::from(self.state(self.house.seat(spot)) == SeatState::Available) << bit;
+            let (word, bit) = self.layout.bit(spot);
+            self.free[word] |= u64::from(self.state(self.layout.seat(spot)) == SeatState::Available) << bit;
         }
     }
 
@@ -143,12 +143,12 @@ impl Seats {
 
     /// The category of a seat.
     pub(crate) fn category(&self, seat: SeatId) -> usize {
-        usize::from(self.house.categories[self.house.spot(seat) as usize])
+        usize::from(self.layout.categories[self.layout.spot(seat) as usize])
     }
 
     /// The flags of a seat.
     pub(crate) fn flags(&self, seat: SeatId) -> u8 {
-        self.house.flags[self.house.spot(seat) as usize]
+        self.layout.flags[self.layout.spot(seat) as usize]
     }
 
     /// The state of a seat as everybody sees it.
@@ -177,10 +177,10 @@ impl Seats {
     /// Sets a seat, and updates everything that is counted or remembered of it.
     fn set(&mut self, index: usize, after: Seat) {
         let before = std::mem::replace(&mut self.seats[index], after);
-        let spot = self.house.spot(SeatId(index as u32));
-        let category = usize::from(self.house.categories[spot as usize]);
+        let spot = self.layout.spot(SeatId(index as u32));
+        let category = usize::from(self.layout.categories[spot as usize]);
         self.counts[category].move_some(before.state(), after.state(), 1);
-        let stretch = self.house.stretch(spot);
+        let stretch = self.layout.stretch(spot);
         let (word, bit) = stretch.bit(spot);
         self.best_runs.iter_mut().for_each(|runs| runs.forget(stretch.rank as usize));
         for room in [0, 1 + category] {
@@ -192,8 +192,8 @@ impl Seats {
         self.free[word] = self.free[word] & !(1 << bit) | u64::from(is_free) << bit;
     }
 
-    pub(crate) fn house(&self) -> &House {
-        &self.house
+    pub(crate) fn layout(&self) -> &Layout {
+        &self.layout
     }
 
     /// A word of the bit map of available seats.
@@ -211,7 +211,7 @@ impl Seats {
         let same = |runs: &BestRuns| (runs.quantity, runs.spare_alone) == (quantity, spare_alone);
         match self.best_runs.iter().position(same) {
             Some(index) => self.best_runs.swap_remove(index),
-            None => BestRuns::new(quantity, spare_alone, self.house.by_distance.len()),
+            None => BestRuns::new(quantity, spare_alone, self.layout.by_distance.len()),
         }
     }
 
@@ -227,7 +227,7 @@ impl Seats {
     /// Takes the free room of a category, or of all, out, to be updated and put back.
     pub(super) fn take_free_room(&mut self, category: Option<u16>) -> Box<FreeRoom> {
         let room = self.rooms[room_of(category)].take();
-        room.unwrap_or_else(|| Box::new(FreeRoom::new(self.house.by_distance.len())))
+        room.unwrap_or_else(|| Box::new(FreeRoom::new(self.layout.by_distance.len())))
     }
 
     pub(super) fn put_free_room(&mut self, category: Option<u16>, room: Box<FreeRoom>) {
@@ -237,7 +237,7 @@ impl Seats {
     /// Checks the bit map of available seats.
     pub(crate) fn check_free(&self) -> Result<(), String> {
         for seat in (0..self.seats.len() as u32).map(SeatId) {
-            let (word, bit) = self.house.bit(self.house.spot(seat));
+            let (word, bit) = self.layout.bit(self.layout.spot(seat));
             if (self.free[word] >> bit & 1 == 1) != (self.state(seat) == SeatState::Available) {
                 return Err(format!("the bit of seat {} is wrong", seat.0));
             }

@@ -225,7 +225,7 @@ fn what_orders_cost_and_when_things_happened_is_recounted() {
         }),
         ("when it was held", |shard| shard.holds.get_mut(4).unwrap().held_at = LATER),
         ("when it was placed", |shard| order(shard, 1).placed_at = LATER),
-        ("when the credit was counted", |shard| showtime(shard).line.settle_credit(LATER, &Sale::default())),
+        ("when the credit was counted", |shard| showtime(shard).line.count_credit(LATER, &Sale::default())),
         ("when the last step was", |shard| {
             showtime(shard).line.note_step(LATER);
             shard.schedule_step(showtime_id());

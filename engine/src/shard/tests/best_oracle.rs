@@ -38,7 +38,7 @@ fn shuffle<T>(things: &mut [T], dice: &mut Dice<'_>) {
 /// A random seat map, and its seats in the order in which they stand. If the order of the plan counts, positions
 /// sometimes contradict it. If positions count, the plan lists some rows and seats in any order, and marks no aisles
 /// there.
-fn draw_house(by_place: bool, dice: &mut Dice<'_>) -> (SeatMap, Vec<Place>) {
+fn draw_venue(by_place: bool, dice: &mut Dice<'_>) -> (SeatMap, Vec<Place>) {
     let category = |name: &str| Category { name: name.into(), color: String::new() };
     let (mut places, mut guid, mut part) = (Vec::new(), 0, 0);
     let mut sections = Vec::new();
@@ -258,9 +258,9 @@ fn the_best_seats_are_those_that_looking_at_all_of_them_finds() {
     let mut random = ChaCha8Rng::seed_from_u64(0x6265_7374);
     let mut dice = |bound: u64| random.next_u64() % bound;
     let (mut found, mut refused, mut scattered, mut reserved) = (0, 0, 0, 0);
-    for house in 0..400 {
-        let by_place = house % 2 == 0;
-        let (map, mut places) = draw_house(by_place, &mut dice);
+    for venue in 0..400 {
+        let by_place = venue % 2 == 0;
+        let (map, mut places) = draw_venue(by_place, &mut dice);
         let shard = sale_of(&map, &mut places, by_place, &mut dice);
         let showtime = &shard.showtimes[&showtime_id()];
         for quantity in [1, 2, 3, 4, 5, 6, 9, 14] {
@@ -287,7 +287,7 @@ fn the_best_seats_are_those_that_looking_at_all_of_them_finds() {
                     seats.sort();
                     seats
                 });
-                assert_eq!(got, wanted, "house {house}, {best:?}, channel {channel:?}\n{map:?}");
+                assert_eq!(got, wanted, "venue {venue}, {best:?}, channel {channel:?}\n{map:?}");
                 let Some(seats) = found_seats else {
                     refused += 1;
                     continue;
@@ -307,7 +307,7 @@ fn the_best_seats_are_those_that_looking_at_all_of_them_finds() {
 
 /// One row: a wheelchair space, two ordinary seats, and after the aisle a companion seat, a wheelchair space, a
 /// companion seat.
-fn accessible_house() -> SeatMap {
+fn accessible_venue() -> SeatMap {
     let seat = |number: i32, flags| Seat {
         number: number.to_string(),
         guid: number.to_string(),
@@ -331,7 +331,7 @@ fn reserved_seats_are_for_those_who_ask_or_pick_them() {
     ask(ShardCommand::CreateShowtime(CreateShowtime {
         showtime,
         organisation: OrganisationId(1),
-        seat_map: Arc::new(accessible_house()),
+        seat_map: Arc::new(accessible_venue()),
         prices: vec![eur(1)],
         sale: Sale {
             method: Method::Passthrough,

@@ -265,7 +265,7 @@ fn opened(count: u64, leaver: u64, bounds: Bounds) -> Shard {
     let create = CreateShowtime {
         showtime,
         organisation: OrganisationId(1),
-        seat_map: small_house(),
+        seat_map: small_venue(),
         prices: vec![eur(1), eur(1), eur(1)],
         sale,
         draw_secret: [3; 32],

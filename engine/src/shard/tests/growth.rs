@@ -1,6 +1,6 @@
 //! What a line grows by, which a node with too little memory refuses.
 
-use super::{GROUP, eur, showtime_id, small_house, user_id};
+use super::{GROUP, eur, showtime_id, small_venue, user_id};
 use crate::*;
 
 #[test]
@@ -10,7 +10,7 @@ fn only_who_has_no_ticket_adds_to_the_line() {
     let create = ShardCommand::CreateShowtime(CreateShowtime {
         showtime,
         organisation: OrganisationId(1),
-        seat_map: small_house(),
+        seat_map: small_venue(),
         prices: vec![eur(5_000), eur(3_000), eur(1_000)],
         sale: Sale { method: Method::Fifo, ..Sale::default() },
         draw_secret: [7; 32],

@@ -44,7 +44,7 @@ const GROUP: GroupId = GroupId(7);
 
 /// A venue with two rows of eight seats and a floor of ten places: A costs 50.00, B 30.00, the floor 10.00. The aisle
 /// is after A4.
-pub(super) fn small_house() -> Arc<SeatMap> {
+pub(super) fn small_venue() -> Arc<SeatMap> {
     let category = |name: &str| Category { name: name.into(), color: String::new() };
     let row = |name: &str, y: i32, category: u16, gap: usize| SeatRow {
         name: name.into(),

@@ -284,7 +284,7 @@ impl Expected {
         }
         let then = match then.split_once(" / ") {
             Some((_, owing)) if self.owed > 0 || self.foreign_owed > 0 => owing,
-            Some((settled, _)) => settled,
+            Some((not_owing, _)) => not_owing,
             None => then,
         };
         if matches!(text, "time runs out" | "buyer cancels" | "organiser refunds all") {

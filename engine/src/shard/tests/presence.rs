@@ -128,13 +128,13 @@ fn nobody_is_called_while_nothing_is_free() {
 #[test]
 fn a_sale_behind_codes_calls_those_who_may_have_one() {
     let mut world = World::new();
-    let mut house = (*small_house()).clone();
-    house.areas.clear();
-    house.categories.pop();
+    let mut venue = (*small_venue()).clone();
+    venue.areas.clear();
+    venue.categories.pop();
     let created = CreateShowtime {
         showtime: showtime_id(),
         organisation: OrganisationId(1),
-        seat_map: Arc::new(house),
+        seat_map: Arc::new(venue),
         prices: vec![eur(5_000), eur(3_000)],
         sale: Sale { opens_at: Some(Timestamp(5_000)), ..Sale::default() },
         draw_secret: [9; 32],

@@ -10,7 +10,7 @@ fn mixed() -> Vec<(Timestamp, Envelope<ShardCommand>)> {
         ShardCommand::CreateShowtime(CreateShowtime {
             showtime,
             organisation: OrganisationId(1),
-            seat_map: small_house(),
+            seat_map: small_venue(),
             prices: vec![eur(5_000), eur(3_000), eur(1_000)],
             sale: Sale { opens_at: Some(Timestamp(0)), ..Sale::default() },
             draw_secret: [1; 32],

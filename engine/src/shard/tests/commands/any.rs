@@ -2,13 +2,13 @@
 
 use crate::dice::Dice;
 use crate::shard::model::{At, Model, ModelTicket};
-use crate::shard::tests::{GROUP, eur, small_house};
+use crate::shard::tests::{GROUP, eur, small_venue};
 use crate::*;
 use std::sync::{Arc, LazyLock};
 
 /// Three sections, aisles, wheelchair spaces with companion seats beside them, rows of mixed categories, two areas. In
 /// the last section the plan lists neither rows nor seats in the order in which they stand, and marks no aisle.
-static MIXED_HOUSE: LazyLock<Arc<SeatMap>> = LazyLock::new(|| {
+static MIXED_VENUE: LazyLock<Arc<SeatMap>> = LazyLock::new(|| {
     let (wheelchair, companion, gap) = (SEAT_WHEELCHAIR, SEAT_COMPANION, SEAT_GAP_AFTER);
     let row = |name: &str, x: i32, y: i32, seats: &[(u16, u8)]| SeatRow {
         name: name.into(),
@@ -42,7 +42,7 @@ static MIXED_HOUSE: LazyLock<Arc<SeatMap>> = LazyLock::new(|| {
     Arc::new(SeatMap::new("Mixed".into(), categories, vec![stalls, side, tier], areas).unwrap())
 });
 
-static SMALL_HOUSE: LazyLock<Arc<SeatMap>> = LazyLock::new(small_house);
+static SMALL_VENUE: LazyLock<Arc<SeatMap>> = LazyLock::new(small_venue);
 
 fn beacon(dice: &mut Dice) -> Option<BeaconPlan> {
     dice.one_in(4).then(|| BeaconPlan { source: "drand".into(), round: 7 + dice.below(2) })
@@ -115,7 +115,7 @@ pub(crate) fn create(dice: &mut Dice, number: u64) -> CreateShowtime {
     CreateShowtime {
         showtime: ShowtimeId::new(GROUP, number),
         organisation: OrganisationId(1),
-        seat_map: dice.pick(&[SMALL_HOUSE.clone(), MIXED_HOUSE.clone()]),
+        seat_map: dice.pick(&[SMALL_VENUE.clone(), MIXED_VENUE.clone()]),
         // In one of them some seats cost nothing.
         prices: vec![eur(5_000), eur(3_000), eur(if number == 2 { 0 } else { 1_000 })],
         sale: sale(dice),
@@ -151,7 +151,7 @@ pub(super) struct Subject {
 impl Subject {
     /// Draws things that mostly exist: live tickets, live holds, recent orders.
     pub(super) fn draw(dice: &mut Dice, model: &Model, command: &str, showtime: ShowtimeId) -> Self {
-        let seats = model.shows.get(&showtime).map_or(16, |show| show.house.spots.len() as u64);
+        let seats = model.shows.get(&showtime).map_or(16, |show| show.layout.spots.len() as u64);
         let tickets = model.shows.get(&showtime).map_or(&[][..], |show| &show.tickets);
         let mut user = UserId(u128::from(1 + dice.below(tickets.len() as u64 + 3)));
         let mut ticket = TicketNumber(dice.below(tickets.len() as u64 + 2));

@@ -135,7 +135,7 @@ pub(super) fn created(sale: Sale) -> ShardCommand {
     ShardCommand::CreateShowtime(CreateShowtime {
         showtime: showtime_id(),
         organisation: OrganisationId(1),
-        seat_map: small_house(),
+        seat_map: small_venue(),
         prices: vec![eur(5_000), eur(3_000), eur(1_000)],
         sale,
         draw_secret: [9; 32],

@@ -29,7 +29,7 @@ fn create_showtime() -> Entry {
             ShardCommand::CreateShowtime(CreateShowtime {
                 showtime,
                 organisation: OrganisationId(1),
-                seat_map: small_house(),
+                seat_map: small_venue(),
                 prices,
                 sale,
                 draw_secret: [9; 32],
@@ -40,7 +40,7 @@ fn create_showtime() -> Entry {
             ShardCommand::CreateShowtime(CreateShowtime {
                 showtime: ShowtimeId::new(GROUP, 2),
                 organisation: OrganisationId(1),
-                seat_map: small_house(),
+                seat_map: small_venue(),
                 prices: vec![eur(5_000), eur(3_000), eur(1_000)],
                 sale: Sale::default(),
                 draw_secret: [1; 32],

@@ -320,7 +320,7 @@ fn describe(step: &Move) -> String {
             format!("{user} holds {} of {}", seat_names(seats), showtime.counter())
         }
         ShardCommand::CreateShowtime(ask) => {
-            format!("creates {} in the house {:?}: {:?}", ask.showtime, ask.seat_map.name, ask.sale)
+            format!("creates {} in the venue {:?}: {:?}", ask.showtime, ask.seat_map.name, ask.sale)
         }
         other => format!("{other:?}"),
     };

@@ -20,7 +20,7 @@ pub(crate) struct Spot {
 }
 
 #[derive(Debug, Clone)]
-pub(crate) struct House {
+pub(crate) struct Layout {
     /// By seat.
     pub(crate) spots: Vec<Spot>,
     /// The seats in the order in which they stand.
@@ -44,14 +44,14 @@ pub(super) struct Wanted {
     pub(super) together: bool,
 }
 
-impl House {
+impl Layout {
     /// With `seats_by_place`, seats are side by side if their positions are; without, if the plan lists them so.
     pub(super) fn new(map: &SeatMap, seats_by_place: bool) -> Self {
         let mut standing: Vec<(u32, Spot)> = Vec::new();
         let mut row = 0;
-        for (layout, section) in map.sections.iter().zip(0..) {
-            let rows: Vec<RowOfSeats<'_>> = map.rows().filter(|row| row.section.name == layout.name).collect();
-            for placed in if seats_by_place { by_place(layout) } else { as_listed(layout) } {
+        for (listed, section) in map.sections.iter().zip(0..) {
+            let rows: Vec<RowOfSeats<'_>> = map.rows().filter(|row| row.section.name == listed.name).collect();
+            for placed in if seats_by_place { by_place(listed) } else { as_listed(listed) } {
                 let listed = &rows[placed.row];
                 for (number, has_aisle) in placed.seats {
                     let seat = &listed.row.seats[number];
