@@ -457,18 +457,20 @@ fn run(seed: u64, count: u64, tally: &mut Tally) {
 
 /// How many commands are played in all. `VESTIBULE_RANDOM_COMMANDS` sets another number.
 #[expect(clippy::disallowed_methods, reason = "how long the test plays is no matter of the engine")]
-fn commands_wanted() -> u64 {
+fn commands_wanted(usual: u64) -> u64 {
     let wanted = std::env::var("VESTIBULE_RANDOM_COMMANDS").ok();
-    wanted.map_or(COMMANDS, |wanted| wanted.parse().expect("VESTIBULE_RANDOM_COMMANDS is a number"))
+    wanted.map_or(usual, |wanted| wanted.parse().expect("VESTIBULE_RANDOM_COMMANDS is a number"))
 }
 
-/// The number for a normal test run.
-const COMMANDS: u64 = 1_000_000;
+/// The number for `cargo test`.
+const SHORT: u64 = 20_000;
+/// The number for `just long`: enough to meet every command, refusal and event.
+const LONG: u64 = 1_000_000;
 
 /// Half of the seeds; the halves run side by side.
-fn half(number: u64) {
+fn half(number: u64, usual: u64) {
     let mut tally = Tally::default();
-    let wanted = commands_wanted() / 2;
+    let wanted = commands_wanted(usual) / 2;
     let (mut seed, mut played) = (number, 0);
     while played < wanted {
         // Now and then a long run, in which pages fill.
@@ -484,7 +486,7 @@ fn half(number: u64) {
     // Every refusal that happened is in the table of precedence, which is tested by itself.
     let unknown = crate::precedence::unknown(&tally.reasons, &precedence::reasons());
     assert!(unknown.is_empty(), "refusals that the table of precedence lacks: {unknown:?}");
-    if wanted < COMMANDS / 2 {
+    if wanted < LONG / 2 {
         // Too few commands to meet everything.
         return;
     }
@@ -505,10 +507,22 @@ fn half(number: u64) {
 
 #[test]
 fn machine_and_model_agree_1() {
-    half(0);
+    half(0, SHORT);
 }
 
 #[test]
 fn machine_and_model_agree_2() {
-    half(1);
+    half(1, SHORT);
+}
+
+#[test]
+#[ignore = "long: just long"]
+fn long_machine_and_model_agree_1() {
+    half(0, LONG);
+}
+
+#[test]
+#[ignore = "long: just long"]
+fn long_machine_and_model_agree_2() {
+    half(1, LONG);
 }
