@@ -12,13 +12,12 @@ pub use crate::names::PROVIDER as NAME;
 pub use crate::options::web::ProviderOptions;
 
 use crate::dice::Dice;
-use crate::trace::Trace;
 use crate::visits::{Charged, Refunded};
 use crate::workload::{Client, Shop, Stage};
 use futures::future::BoxFuture;
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::Mutex;
 use std::time::Duration;
-use vestibule_engine::{OrderId, PaymentId, PaymentOutcome, RecordPayment, ShardCommand};
+use vestibule_engine::{PaymentId, PaymentOutcome, RecordPayment, ShardCommand};
 use vestibule_gateway::{Charge, ChargeError, PaymentProvider, Refund, RefundError, Sandbox};
 
 /// The most milliseconds that a charge takes each way when it is not slow.
@@ -152,6 +151,7 @@ mod tests {
     use super::*;
     use crate::books::Books;
     use crate::history::History;
+    use crate::trace::Trace;
     use crate::visits::Event;
     use vestibule_engine::{Currency, GroupId, Money, OrderId};
 

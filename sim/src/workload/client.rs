@@ -19,7 +19,7 @@ const REPEATS_MAX: usize = 3;
 #[derive(Clone)]
 pub struct Client {
     name: String,
-    cluster: Arc<dyn Cluster>,
+    pub(super) cluster: Arc<dyn Cluster>,
     history: History,
     dice: Arc<Mutex<Dice>>,
     /// How many commands in a hundred are sent again after they were answered.

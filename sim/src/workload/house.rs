@@ -10,7 +10,7 @@ use std::time::Duration;
 use vestibule_engine::{
     ActivateShowtime, BeaconPlan, CreateEvent, CreateOrganisation, CreateShowtime, CreateVenue, Currency,
     DirectoryCommand, EventDetails, Method, Millis, Money, Outcome, Sale, ScheduleShowtime, SeatMap, ShardCommand,
-    ShowtimeId, Timestamp, UserId,
+    Timestamp, UserId,
     plan::{self, ExtraArea},
 };
 
