@@ -254,8 +254,8 @@ impl<C: Connector> Client<C> {
                 error.is_worth_repeating() && attempt < settings.attempts_max && Instant::now() + needed < deadline;
             if !again {
                 // A response such as 404 to a retry does not say what the first attempt did, but it is an answer.
-                let settled = error.problem().is_some_and(|problem| problem.status < 500 && problem.status != 429);
-                let unknown = maybe_done && !settled;
+                let answered = error.problem().is_some_and(|problem| problem.status < 500 && problem.status != 429);
+                let unknown = maybe_done && !answered;
                 return Err(if unknown { Error::OutcomeUnknown { last: Box::new(error) } } else { error });
             }
             sleep(pause).await;

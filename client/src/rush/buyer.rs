@@ -4,7 +4,7 @@ use super::absence::{Absence, Point};
 use super::record::{Claim, HoldEnd, HoldRecord, Join, OrderRecord, Probe, Return, Vanished};
 use super::report::{Outcome, Step};
 use super::script::{Dice, Ending, Script};
-use super::{Rush, lock, settle};
+use super::{Rush, closing, lock};
 use crate::client::Connector;
 use crate::{
     Client, Error, Hold, HoldRequest, IdempotencyKey, Order, OrderState, PaymentStatus, Ticket, TicketState, Token,
@@ -110,7 +110,7 @@ impl<C: Connector> Buyer<'_, C> {
             match ticket.state {
                 TicketState::Called if self.absence == Some(Absence::Late) => {
                     self.absence = None;
-                    let left = ticket.claim_by.map(|at| Duration::try_from(at - settle::now()).unwrap_or_default());
+                    let left = ticket.claim_by.map(|at| Duration::try_from(at - closing::now()).unwrap_or_default());
                     if !self.rush.pause(left.unwrap_or_default() + LATE_BY).await {
                         return Err(Outcome::Unfinished.into());
                     }
@@ -211,7 +211,7 @@ impl<C: Connector> Buyer<'_, C> {
     /// A waiting buyer tries to hold a seat with every token it has. All attempts must be refused.
     async fn try_to_jump_the_queue(&mut self, ticket: &Ticket) {
         let showtime = &self.rush.options.showtime;
-        let seats = self.rush.house().pick(&mut self.script.dice, 1);
+        let seats = self.rush.stock().pick(&mut self.script.dice, 1);
         if seats.is_empty() {
             return;
         }
@@ -246,14 +246,14 @@ impl<C: Connector> Buyer<'_, C> {
         let mut party = self.script.party;
         let mut conflicts = 0;
         loop {
-            let since = self.rush.house().sequence();
+            let since = self.rush.stock().sequence();
             let (answer, ..) = self.rush.insist(Step::Look, || self.client.seats_bytes(showtime, Some(since))).await;
             self.rush.record().looks += 1;
             let answer = answer.map_err(|error| Stop::Failed("look", error))?;
             let seats = {
-                let mut house = self.rush.house();
-                house.apply(&answer).map_err(|error| Stop::Failed("look", error))?;
-                house.pick(&mut self.script.dice, party)
+                let mut stock = self.rush.stock();
+                stock.apply(&answer).map_err(|error| Stop::Failed("look", error))?;
+                stock.pick(&mut self.script.dice, party)
             };
             if seats.is_empty() {
                 if self.rush.is_hopeless() {
@@ -286,12 +286,12 @@ impl<C: Connector> Buyer<'_, C> {
                     return Ok((hold, record.holds.len() - 1));
                 }
                 Err(Error::Refused(problem)) if problem.code == "need_not_stated" => {
-                    self.rush.house().note_kept(&problem.seats());
+                    self.rush.stock().note_kept(&problem.seats());
                     conflicts += 1;
                 }
                 Err(Error::Refused(problem)) if problem.code == "seats_unavailable" => {
                     self.rush.record().conflicts += 1;
-                    self.rush.house().note_unavailable(&problem.seats());
+                    self.rush.stock().note_unavailable(&problem.seats());
                     conflicts += 1;
                 }
                 // The sale limits how many seats, or which: try fewer, or others.
@@ -304,7 +304,7 @@ impl<C: Connector> Buyer<'_, C> {
                 }
                 Err(error) => {
                     if error.is_outcome_unknown() {
-                        let end = HoldEnd::Unsettled;
+                        let end = HoldEnd::Unknown;
                         let held = HoldRecord { hold: None, asked: seats.clone(), seats, sent, acked, end };
                         self.rush.record().holds.push(held);
                     }
@@ -333,7 +333,7 @@ impl<C: Connector> Buyer<'_, C> {
                 // If the hold is gone, it expired before, and others may have had the seats since.
                 let end = if answer.is_ok() { HoldEnd::GivenBack { asked } } else { HoldEnd::RanOut };
                 let answer = answer.or_else(|error| gone_is_fine(error, "release"));
-                self.settle_hold(record, answer, end)?;
+                self.record_end(record, answer, end)?;
                 self.leave().await?;
                 return Ok(Outcome::Released);
             }
@@ -349,7 +349,7 @@ impl<C: Connector> Buyer<'_, C> {
                 self.end_hold(record, HoldEnd::RanOut);
                 return Ok(Outcome::HoldRanOut);
             }
-            order => self.settle_hold(record, order.map_err(|error| Stop::Failed("order", error)), HoldEnd::Left)?,
+            order => self.record_end(record, order.map_err(|error| Stop::Failed("order", error)), HoldEnd::Left)?,
         };
 
         match self.script.ending {
@@ -372,7 +372,7 @@ impl<C: Connector> Buyer<'_, C> {
                     .insist(Step::Cancel, || self.client.cancel_order(&self.access, &order.order_id, &key))
                     .await;
                 let answer = answer.map_err(|error| Stop::Failed("cancel", error));
-                self.settle_hold(record, answer, HoldEnd::GivenBack { asked })?;
+                self.record_end(record, answer, HoldEnd::GivenBack { asked })?;
                 self.leave().await?;
                 Ok(Outcome::Canceled)
             }
@@ -417,7 +417,7 @@ impl<C: Connector> Buyer<'_, C> {
                         self.end_hold(record, HoldEnd::RanOut);
                         Err(Outcome::HoldRanOut.into())
                     }
-                    _ => self.settle_hold(record, Err(Stop::Failed("pay", error)), HoldEnd::Left),
+                    _ => self.record_end(record, Err(Stop::Failed("pay", error)), HoldEnd::Left),
                 }
             }
         }
@@ -429,12 +429,12 @@ impl<C: Connector> Buyer<'_, C> {
     }
 
     /// Records how a hold ended, or that this is unknown.
-    fn settle_hold<T>(&self, record: usize, answer: Result<T, Stop>, end: HoldEnd) -> Result<T, Stop> {
+    fn record_end<T>(&self, record: usize, answer: Result<T, Stop>, end: HoldEnd) -> Result<T, Stop> {
         let unknown = matches!(&answer, Err(Stop::Failed(_, error)) if error.is_outcome_unknown()
             || error.is_worth_repeating());
         match &answer {
             Ok(_) => self.end_hold(record, end),
-            Err(_) if unknown => self.end_hold(record, HoldEnd::Unsettled),
+            Err(_) if unknown => self.end_hold(record, HoldEnd::Unknown),
             Err(_) => {}
         }
         answer
@@ -476,7 +476,7 @@ pub(super) async fn probe_the_door<C: Connector>(rush: &Rush<C>) -> Result<(), E
     let access = client.guest().await?.access_token;
     let buyer = Buyer { rush, client, number: u32::MAX, access: access.clone(), ticket: None, script, absence: None };
     let mut dice = Script::draw(rush.options.seed, u32::MAX, 0.0, 0.0).dice;
-    let seats = rush.house().pick(&mut dice, 1);
+    let seats = rush.stock().pick(&mut dice, 1);
     if seats.is_empty() {
         return Ok(());
     }

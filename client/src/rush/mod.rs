@@ -19,19 +19,20 @@
 //! After the rush, the responses that buyers got are compared with what the public API says. Each check reports how
 //! many facts it looked at, because a check without any facts proves nothing.
 //!
-//! In reading order: [`options`](RushOptions), `script` (what a buyer wants), `absence` (who does not stay), `buyer` (its steps), `house` (the seats
-//! as far as known), `record` (all responses), `reconcile` (checks them), `report`.
+//! In reading order: [`options`](RushOptions), `script` (what a buyer wants), `absence` (who does not stay), `buyer` (its
+//! steps), `stock` (the seats as far as known), `record` (all responses), `closing` (the last look), `reconcile` (checks
+//! them), `report`.
 
 mod absence;
 mod args;
 mod buyer;
-mod house;
+mod closing;
 mod monitor;
 mod reconcile;
 mod record;
 mod report;
 mod script;
-mod settle;
+mod stock;
 
 pub use absence::{AbsenceArgs, Absences};
 pub use args::{Percent, RushArgs};
@@ -39,7 +40,6 @@ pub use report::{Check, Outcome, RushReport, SeatFigures, Step, StepFigures, Vio
 
 use crate::client::Connector;
 use crate::{Client, Error, Settings, ShowtimeId};
-use house::House;
 use indicatif::{ProgressBar, ProgressStyle};
 use record::Record;
 use report::Steps;
@@ -47,6 +47,7 @@ use std::collections::BTreeMap;
 use std::future::Future;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
+use stock::Stock;
 use tokio::sync::{Semaphore, watch};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep};
@@ -146,12 +147,12 @@ pub async fn run_with<C: Connector>(
     let monitor = tokio::spawn(monitor::watch(rush.clone()));
     rush.let_buyers_in().await;
     let buying = rush.started.elapsed();
-    settle::settle(&rush).await;
+    closing::wait_for_expiry(&rush).await;
     rush.stop.send_replace(true);
     if let Err(panic) = monitor.await {
         rush.record().unexpected(format!("the monitor failed: {panic}"));
     }
-    let report = settle::close_the_books(&rush, buying).await;
+    let report = closing::close_the_books(&rush, buying).await;
     rush.progress.finish_and_clear();
     Ok(report)
 }
@@ -168,7 +169,7 @@ struct Rush<C> {
     /// Whether places in line follow the order of joining.
     fifo: bool,
     gate: Semaphore,
-    house: Mutex<House>,
+    stock: Mutex<Stock>,
     record: Mutex<Record>,
     steps: Mutex<Steps>,
     outcomes: Mutex<BTreeMap<Outcome, u64>>,
@@ -187,8 +188,8 @@ impl<C: Connector> Rush<C> {
         progress: ProgressBar,
     ) -> Result<Arc<Self>, Error> {
         let status = client.queue_status(&options.showtime).await?;
-        let house = Self::look_before(&client, &options).await?;
-        let record = Record { before: house.states(), ..Record::default() };
+        let stock = Self::look_before(&client, &options).await?;
+        let record = Record { before: stock.states(), ..Record::default() };
         Ok(Arc::new(Self {
             has_line: status.method != "passthrough",
             fifo: status.method == "fifo",
@@ -198,7 +199,7 @@ impl<C: Connector> Rush<C> {
             absences,
             progress,
             started: Instant::now(),
-            house: Mutex::new(house),
+            stock: Mutex::new(stock),
             record: Mutex::new(record),
             steps: Mutex::new(Steps::default()),
             outcomes: Mutex::new(BTreeMap::new()),
@@ -208,19 +209,19 @@ impl<C: Connector> Rush<C> {
     }
 
     /// Reads the seats until two responses are equal: a recent sale may not show yet.
-    async fn look_before(client: &Client<C>, options: &RushOptions) -> Result<House, Error> {
-        let mut house = House::new(&client.seats_bytes(&options.showtime, None).await?)?;
+    async fn look_before(client: &Client<C>, options: &RushOptions) -> Result<Stock, Error> {
+        let mut stock = Stock::new(&client.seats_bytes(&options.showtime, None).await?)?;
         let patience = Instant::now() + options.staleness_max;
         while Instant::now() < patience {
             sleep(LOOK_BEFORE_PAUSE.min(options.staleness_max)).await;
-            let again = House::new(&client.seats_bytes(&options.showtime, None).await?)?;
-            let same = again.states() == house.states();
-            house = again;
+            let again = Stock::new(&client.seats_bytes(&options.showtime, None).await?)?;
+            let same = again.states() == stock.states();
+            stock = again;
             if same {
                 break;
             }
         }
-        Ok(house)
+        Ok(stock)
     }
 
     /// Runs all buyers to their end, or to the time limit.
@@ -304,8 +305,8 @@ impl<C: Connector> Rush<C> {
         !*self.closing.borrow()
     }
 
-    fn house(&self) -> MutexGuard<'_, House> {
-        lock(&self.house)
+    fn stock(&self) -> MutexGuard<'_, Stock> {
+        lock(&self.stock)
     }
 
     fn record(&self) -> MutexGuard<'_, Record> {
@@ -314,10 +315,10 @@ impl<C: Connector> Rush<C> {
 
     /// Whether waiting for a seat is useless: all are sold, or none has become free for longer than buyers wait.
     fn is_hopeless(&self) -> bool {
-        let house = self.house();
-        let counts = house.counts();
-        let none_for = house.none_since().map(|since| since.elapsed());
-        !house.has_any_left() && (counts.held == 0 || none_for.is_some_and(|span| span >= self.options.wait_expiry))
+        let stock = self.stock();
+        let counts = stock.counts();
+        let none_for = stock.none_since().map(|since| since.elapsed());
+        !stock.has_any_left() && (counts.held == 0 || none_for.is_some_and(|span| span >= self.options.wait_expiry))
     }
 }
 

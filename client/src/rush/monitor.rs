@@ -38,7 +38,7 @@ async fn sample<C: Connector>(rush: &Rush<C>) {
             record.note_height(Instant::now(), status.cursor);
             record.samples.push(Sample { sent, sequence: status.sequence, cursor: status.cursor });
         }
-        let counts = rush.house().counts();
+        let counts = rush.stock().counts();
         rush.progress.set_message(format!(
             "line {} · called {} · inside {} · held {} · sold {} of {}",
             status.joined,
@@ -49,9 +49,9 @@ async fn sample<C: Connector>(rush: &Rush<C>) {
             counts.available + counts.held + counts.sold
         ));
     }
-    let since = rush.house().sequence();
+    let since = rush.stock().sequence();
     if let Ok(answer) = rush.client.seats_bytes(showtime, Some(since)).await {
-        let read = rush.house().apply(&answer);
+        let read = rush.stock().apply(&answer);
         let mut record = rush.record();
         record.looks += 1;
         if let Err(error) = read {

@@ -1,8 +1,8 @@
 //! Checks whether all recorded responses fit together. A pure function from the record to violations.
 
+use super::closing::LastLook;
 use super::record::{HoldEnd, HoldRecord, OrderRecord, Record};
 use super::report::{Check, Violation};
-use super::settle::LastLook;
 use crate::{OrderState, SeatState};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -71,7 +71,7 @@ fn answered(books: &Books, findings: &mut Findings) {
         found.push(format!("and {more} more of these"));
     }
     for hold in &record.holds {
-        if matches!(hold.end, HoldEnd::Unsettled) {
+        if matches!(hold.end, HoldEnd::Unknown) {
             found.push(format!("what became of a hold on {} is unknown", hold.asked.join(" ")));
         }
     }
@@ -256,7 +256,7 @@ fn one_hold_a_seat(books: &Books, findings: &mut Findings) {
                 let still_held = match &first.end {
                     HoldEnd::Paid => !refunded.contains(*seat),
                     HoldEnd::GivenBack { asked } => second.acked < *asked,
-                    HoldEnd::Left | HoldEnd::Vanished(_) | HoldEnd::Unsettled | HoldEnd::RanOut => false,
+                    HoldEnd::Left | HoldEnd::Vanished(_) | HoldEnd::Unknown | HoldEnd::RanOut => false,
                 };
                 if still_held && second.sent > first.acked {
                     found.push(format!("{seat} was given to {} while {} had it", name(second), name(first)));
@@ -317,7 +317,7 @@ fn one_order_a_seat(books: &Books, findings: &mut Findings) {
 fn sold_is_paid(books: &Books, findings: &mut Findings) {
     let record = &books.record;
     let paid: BTreeSet<&str> = record.orders.iter().flat_map(OrderRecord::kept_seats).collect();
-    let unsettled = seats_of(record, |end| matches!(end, HoldEnd::Unsettled));
+    let unknown = seats_of(record, |end| matches!(end, HoldEnd::Unknown));
     let mut found = Vec::new();
     let mut looked_at = 0;
     for (seat, state) in &books.last.states {
@@ -337,7 +337,7 @@ fn sold_is_paid(books: &Books, findings: &mut Findings) {
         if books.not_alone {
             continue;
         }
-        if is_sold && !is_paid && !sold_before && !unsettled.contains(seat.as_str()) {
+        if is_sold && !is_paid && !sold_before && !unknown.contains(seat.as_str()) {
             found.push(format!("{seat} is sold, but in no paid order"));
         }
         if sold_before && !is_sold {
@@ -360,7 +360,7 @@ fn held_is_known(books: &Books, findings: &mut Findings) {
     let now = books.last.now;
     let known = seats_of(&books.record, |end| match end {
         HoldEnd::Vanished(vanished) => !vanished.gone && !vanished.overdue && vanished.expires_at > now,
-        HoldEnd::Unsettled => true,
+        HoldEnd::Unknown => true,
         _ => false,
     });
     let surely = seats_of(&books.record, |end| match end {

@@ -150,7 +150,7 @@ pub(super) enum HoldEnd {
     /// Its buyer vanished on purpose.
     Vanished(Vanished),
     /// The last request of its buyer got no response: anything may have happened.
-    Unsettled,
+    Unknown,
     /// It expired before its buyer was done.
     RanOut,
 }

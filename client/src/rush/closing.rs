@@ -3,7 +3,7 @@
 use super::reconcile::{Books, reconcile};
 use super::record::{FoundOrder, HoldEnd, Record, Vanished};
 use super::report::{RushReport, Step};
-use super::{Rush, house, lock};
+use super::{Rush, lock, stock};
 use crate::client::Connector;
 use crate::{Counts, Error, HoldId, SeatState};
 use futures::stream::{self, StreamExt};
@@ -19,7 +19,7 @@ const EXPIRY_MARGIN: Duration = Duration::from_secs(5);
 const FINAL_LOOK_PAUSE: Duration = Duration::from_millis(500);
 
 /// Waits until the holds of vanished buyers are gone, as long as the options allow.
-pub(super) async fn settle<C: Connector>(rush: &Rush<C>) {
+pub(super) async fn wait_for_expiry<C: Connector>(rush: &Rush<C>) {
     let give_up = Instant::now() + rush.options.wait_expiry;
     loop {
         look_after_vanished(rush).await;
@@ -144,17 +144,17 @@ impl Default for LastLook {
 
 async fn last_look<C: Connector>(rush: &Rush<C>) -> Result<LastLook, Error> {
     let showtime = &rush.options.showtime;
-    let since = rush.house().sequence();
+    let since = rush.stock().sequence();
     let changes = rush.client.seats_bytes(showtime, Some(since)).await?;
-    rush.house().apply(&changes)?;
+    rush.stock().apply(&changes)?;
     let all = rush.client.seats_bytes(showtime, None).await?;
     let status = rush.client.queue_status(showtime).await?;
-    let answer = house::parse(&all)?;
+    let answer = stock::parse(&all)?;
     let (sequence, counts) = (answer.sequence, Some(answer.counts).filter(|_| !answer.has_areas()));
     let states = answer.states.into_iter().map(|(label, state)| (label.into_owned(), state)).collect();
     let followed = {
-        let house = rush.house();
-        (house.sequence() == sequence).then(|| house.states())
+        let stock = rush.stock();
+        (stock.sequence() == sequence).then(|| stock.states())
     };
     Ok(LastLook { complete: true, states, counts, cursor: status.cursor, followed, now: now() })
 }

@@ -14,7 +14,7 @@ use std::fmt;
 use tokio::time::Instant;
 
 /// The seats by popularity: the smaller the rank, the more buyers want the seat.
-pub(super) struct House {
+pub(super) struct Stock {
     sequence: u64,
     labels: Vec<Box<str>>,
     ranks: BTreeMap<Box<str>, u32>,
@@ -27,14 +27,14 @@ pub(super) struct House {
     none_since: Option<Instant>,
 }
 
-impl House {
+impl Stock {
     /// Reads a response with all seats.
     pub(super) fn new(answer: &[u8]) -> Result<Self, Error> {
         let answer = parse(answer)?;
         let mut seats = answer.states;
         // The most popular first: by section and row, then by number, in numerical order.
         seats.sort_by_cached_key(|(label, _)| natural_key(label));
-        let mut house = Self {
+        let mut stock = Self {
             sequence: answer.sequence,
             labels: Vec::with_capacity(seats.len()),
             ranks: BTreeMap::new(),
@@ -46,18 +46,18 @@ impl House {
         };
         for (rank, (label, state)) in seats.into_iter().enumerate() {
             let label: Box<str> = label.into();
-            if house.ranks.insert(label.clone(), rank as u32).is_some() {
+            if stock.ranks.insert(label.clone(), rank as u32).is_some() {
                 return Err(malformed(format!("seat {label} twice")));
             }
-            house.labels.push(label);
-            house.states.push(state);
+            stock.labels.push(label);
+            stock.states.push(state);
             if state == SeatState::Available {
-                house.available.insert(rank as u32);
+                stock.available.insert(rank as u32);
             }
-            *house.count_of(state) += 1;
+            *stock.count_of(state) += 1;
         }
-        house.note_scarcity();
-        Ok(house)
+        stock.note_scarcity();
+        Ok(stock)
     }
 
     /// Applies a response with changes. One that is older than the last changes nothing.
@@ -238,36 +238,36 @@ mod tests {
     fn follows_changes_and_ignores_old_news() {
         let full = br#"{"sequence": 5, "counts": {"available": 3, "sold": 1},
             "states": {"A-1-10": "available", "A-1-9": "available", "A-1-1": "sold", "B-1-1": "available"}}"#;
-        let mut house = House::new(full).unwrap();
+        let mut stock = Stock::new(full).unwrap();
         assert_eq!(
-            house.labels.iter().map(|label| &**label).collect::<Vec<_>>(),
+            stock.labels.iter().map(|label| &**label).collect::<Vec<_>>(),
             ["A-1-1", "A-1-9", "A-1-10", "B-1-1"]
         );
-        assert_eq!(house.counts(), Counts { available: 3, sold: 1, ..Counts::default() });
-        house.apply(br#"{"sequence": 7, "counts": {}, "states": {"A-1-9": "held"}}"#).unwrap();
-        house.apply(br#"{"sequence": 6, "counts": {}, "states": {"A-1-9": "available"}}"#).unwrap();
-        assert_eq!((house.counts().held, house.sequence()), (1, 7));
-        assert!(house.apply(br#"{"sequence": 8, "counts": {}, "states": {"C-1-1": "held"}}"#).is_err());
+        assert_eq!(stock.counts(), Counts { available: 3, sold: 1, ..Counts::default() });
+        stock.apply(br#"{"sequence": 7, "counts": {}, "states": {"A-1-9": "held"}}"#).unwrap();
+        stock.apply(br#"{"sequence": 6, "counts": {}, "states": {"A-1-9": "available"}}"#).unwrap();
+        assert_eq!((stock.counts().held, stock.sequence()), (1, 7));
+        assert!(stock.apply(br#"{"sequence": 8, "counts": {}, "states": {"C-1-1": "held"}}"#).is_err());
 
         let mut dice = Script::draw(1, 1, 0.0, 0.0).dice;
         for _ in 0..100 {
-            let picked = house.pick(&mut dice, 5);
+            let picked = stock.pick(&mut dice, 5);
             assert_eq!(picked.len(), 2);
             assert!(picked.iter().all(|label| ["A-1-10", "B-1-1"].contains(&label.as_str())));
         }
-        house.note_unavailable(&["A-1-10", "B-1-1", "nowhere"]);
-        assert!(house.none_since().is_some() && house.pick(&mut dice, 1).is_empty());
+        stock.note_unavailable(&["A-1-10", "B-1-1", "nowhere"]);
+        assert!(stock.none_since().is_some() && stock.pick(&mut dice, 1).is_empty());
         // The refusal may have been late, so the state stays.
-        assert_eq!(house.states()["A-1-10"], SeatState::Available);
-        house.apply(br#"{"sequence": 9, "counts": {}, "states": {"B-1-1": "available"}}"#).unwrap();
-        assert!(house.none_since().is_none());
-        assert_eq!(house.pick(&mut dice, 5).len(), 2);
+        assert_eq!(stock.states()["A-1-10"], SeatState::Available);
+        stock.apply(br#"{"sequence": 9, "counts": {}, "states": {"B-1-1": "available"}}"#).unwrap();
+        assert!(stock.none_since().is_none());
+        assert_eq!(stock.pick(&mut dice, 5).len(), 2);
 
-        house.note_kept(&["B-1-1"]);
-        house.apply(br#"{"sequence": 10, "counts": {}, "states": {"B-1-1": "available"}}"#).unwrap();
-        assert_eq!(house.pick(&mut dice, 5), ["A-1-10"]);
-        assert!(house.has_any_left());
-        house.apply(br#"{"sequence": 11, "counts": {}, "states": {"A-1-10": "sold"}}"#).unwrap();
-        assert!(!house.has_any_left() && house.counts().available == 1);
+        stock.note_kept(&["B-1-1"]);
+        stock.apply(br#"{"sequence": 10, "counts": {}, "states": {"B-1-1": "available"}}"#).unwrap();
+        assert_eq!(stock.pick(&mut dice, 5), ["A-1-10"]);
+        assert!(stock.has_any_left());
+        stock.apply(br#"{"sequence": 11, "counts": {}, "states": {"A-1-10": "sold"}}"#).unwrap();
+        assert!(!stock.has_any_left() && stock.counts().available == 1);
     }
 }
