@@ -1,7 +1,5 @@
 //! Single calls, with and without failures: retries, deadlines, limits, failover.
 
-#![allow(clippy::unwrap_used, reason = "a test that cannot go on stops")]
-
 use axum::Router;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};

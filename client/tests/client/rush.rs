@@ -1,15 +1,11 @@
 //! The load generator against a correct server, a failing one, and one that violates each rule in turn: every check
 //! must be able to fail.
 
-#![allow(clippy::unwrap_used, reason = "a test that cannot go on stops")]
-
-mod support;
-
+use crate::seller::{Fault, Seller, Settings};
 use futures::stream::{self, StreamExt};
 use indicatif::ProgressBar;
 use std::collections::BTreeSet;
 use std::time::Duration;
-use support::{Fault, Seller, Settings};
 use vestibule_client::Client;
 use vestibule_client::rush::{Absences, Outcome, RushOptions, RushReport, run, run_with};
 

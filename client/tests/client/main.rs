@@ -1,0 +1,7 @@
+//! The tests of the client, in one program.
+
+#![allow(clippy::unwrap_used, reason = "a test that cannot go on stops")]
+
+mod calls;
+mod rush;
+mod seller;
