@@ -1,0 +1,15 @@
+//! Lists that come in pages.
+
+use serde::Deserialize;
+use serde_json::Value;
+
+/// A page of a list.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Page {
+    /// The items of the list.
+    pub items: Vec<Value>,
+    /// The cursor of the next page, if there is one.
+    #[serde(default)]
+    pub next_cursor: Option<String>,
+}
