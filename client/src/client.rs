@@ -1,5 +1,6 @@
 //! Sends a call: deadline, retries, failover, and reading the response.
 
+use crate::path::segment;
 use crate::{BadUrl, BaseUrl, Error, Problem, Token};
 use bytes::Bytes;
 use http::header::{self, HeaderMap, HeaderName, HeaderValue};
@@ -220,8 +221,11 @@ impl<C: Connector> Client<C> {
             counters.attempts.fetch_add(1, Ordering::Relaxed);
             let position = self.shared.preferred.load(Ordering::Relaxed) % gateway_count;
             let gateway = &self.shared.gateways[position];
-            let request =
+            let mut request =
                 Self::request(gateway, &call.method, &call.path, call.token, call.key.as_ref(), &body, call.media)?;
+            if let Some(tag) = &call.if_match {
+                request.headers_mut().insert(header::IF_MATCH, tag.clone());
+            }
             let begun = Instant::now();
             let attempt_deadline = deadline.min(begun + settings.attempt_timeout);
             let error = match timeout_at(attempt_deadline, self.attempt(gateway, request)).await {
@@ -346,6 +350,7 @@ pub(crate) struct Call<'a> {
     pub(crate) path: String,
     pub(crate) token: Option<&'a Token>,
     pub(crate) key: Option<IdempotencyKey>,
+    pub(crate) if_match: Option<HeaderValue>,
     pub(crate) body: Result<Option<Bytes>, Error>,
     /// The content type of the body.
     pub(crate) media: &'static str,
@@ -354,7 +359,13 @@ pub(crate) struct Call<'a> {
 impl<'a> Call<'a> {
     /// A call to `path` under `/api/v1`.
     pub(crate) fn new(method: Method, path: impl AsRef<str>) -> Self {
-        Self { method, path: format!("/api/v1{}", path.as_ref()), token: None, key: None, body: Ok(None), media: JSON }
+        let path = format!("/api/v1{}", path.as_ref());
+        Self { method, path, token: None, key: None, if_match: None, body: Ok(None), media: JSON }
+    }
+
+    /// A call to a path that is not under `/api/v1`.
+    pub(crate) fn get_at_root(path: &str) -> Self {
+        Self { path: path.to_owned(), ..Self::get("") }
     }
 
     pub(crate) fn get(path: impl AsRef<str>) -> Self {
@@ -373,6 +384,28 @@ impl<'a> Call<'a> {
     pub(crate) fn key(mut self, key: &IdempotencyKey) -> Self {
         self.key = Some(key.clone());
         self
+    }
+
+    /// Has the call refused unless what it changes is still at this version.
+    pub(crate) fn version(mut self, version: Option<u64>) -> Self {
+        let tag =
+            |version| HeaderValue::from_str(&format!("\"{version}\"")).expect("digits in quotes are visible ASCII");
+        self.if_match = version.map(tag);
+        self
+    }
+
+    /// Adds a parameter to the query, if it has a value.
+    pub(crate) fn query(mut self, name: &str, value: Option<&str>) -> Self {
+        if let Some(value) = value {
+            let separator = if self.path.contains('?') { '&' } else { '?' };
+            self.path += &format!("{separator}{name}={}", segment(value));
+        }
+        self
+    }
+
+    /// Asks for one page of a list.
+    pub(crate) fn page(self, limit: Option<u32>, cursor: Option<&str>) -> Self {
+        self.query("limit", limit.map(|limit| limit.to_string()).as_deref()).query("cursor", cursor)
     }
 
     pub(crate) fn json<T: Serialize + ?Sized>(mut self, body: &T) -> Self {

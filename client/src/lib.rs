@@ -8,7 +8,10 @@
 //! simulated network. Every call has a deadline, and every response a longest length. A failed call gives an [`Error`],
 //! which tells the server's refusals ([`Problem`]) from network errors.
 //!
-//! In reading order: [`client`] sends a call; [`buyers`] and [`organisers`] are the calls; [`types`] are their bodies.
+//! Calls that take an [`IdempotencyKey`] can be repeated with it safely, even from another process.
+//!
+//! In reading order: [`client`] sends a call; [`buyers`], [`organisers`] and [`operators`] are the calls; [`types`] are
+//! their bodies. A test compares all of them with the OpenAPI document (`tests/client/contract/`).
 //! `examples/buy_a_ticket.rs` shows a whole purchase; [`rush`] is the load generator.
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
@@ -17,6 +20,7 @@ mod base_url;
 pub mod buyers;
 pub mod client;
 mod error;
+pub mod operators;
 pub mod organisers;
 mod path;
 pub mod rush;

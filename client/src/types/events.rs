@@ -1,6 +1,8 @@
 //! The catalogue of events.
 
-use serde::Serialize;
+use super::{EventId, OrganisationId, ShowtimeId, VenueId};
+use serde::{Deserialize, Serialize};
+use time::OffsetDateTime;
 
 /// `POST /events`
 #[derive(Debug, Clone, Default, Serialize)]
@@ -34,4 +36,124 @@ pub struct EventFilter {
     pub limit: Option<u32>,
     /// The cursor of the page.
     pub cursor: Option<String>,
+}
+
+/// Which events to list, and in which order.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct EventSearch {
+    /// Which events.
+    pub filter: EventFilter,
+    /// Whether the event with the next show comes first. Otherwise they come in the order in which they were made.
+    pub next_first: bool,
+}
+
+/// A change to an event. What is `None` stays as it is.
+#[derive(Debug, Clone, Default, Serialize)]
+#[non_exhaustive]
+pub struct EventChange {
+    /// Its title.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub title: Option<String>,
+    /// Its description.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub description: Option<String>,
+    /// Its kind: concert, theatre.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub category: Option<String>,
+    /// Its city.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub city: Option<String>,
+    /// The performers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub performers: Option<Vec<String>>,
+}
+
+/// The id and the version of a new event.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct EventVersion {
+    /// Its id.
+    pub event_id: EventId,
+    /// Counts its changes.
+    pub version: u64,
+}
+
+/// An event of the catalogue.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Event {
+    /// Its id.
+    pub event_id: EventId,
+    /// Who sells it.
+    pub organisation_id: OrganisationId,
+    /// Counts its changes.
+    pub version: u64,
+    /// What buyers read about it.
+    #[serde(flatten)]
+    pub text: EventText,
+}
+
+/// What buyers read about an event.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct EventText {
+    /// Its title.
+    pub title: String,
+    /// Its description.
+    pub description: String,
+    /// Its kind: concert, theatre.
+    pub category: String,
+    /// Its city.
+    pub city: String,
+    /// The performers.
+    pub performers: Vec<String>,
+}
+
+/// An event with its showtimes.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct EventDetails {
+    /// The event.
+    #[serde(flatten)]
+    pub event: Event,
+    /// Its showtimes.
+    pub showtimes: Vec<ListedShowtime>,
+}
+
+/// A showtime in the catalogue.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct ListedShowtime {
+    /// Its id.
+    pub showtime_id: ShowtimeId,
+    /// Its venue.
+    pub venue_id: VenueId,
+    /// When it begins.
+    #[serde(with = "time::serde::rfc3339")]
+    pub starts_at: OffsetDateTime,
+    /// When its line opens.
+    #[serde(default, with = "time::serde::rfc3339::option")]
+    pub opens_at: Option<OffsetDateTime>,
+    /// Its state.
+    pub state: ShowtimeState,
+}
+
+/// The state of a showtime in the catalogue.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum ShowtimeState {
+    /// It is being put on sale.
+    Provisioning,
+    /// It is on sale, or will be.
+    Active,
+    /// It is over, and kept as a record.
+    Archived,
+    /// One that this client does not know.
+    #[serde(other)]
+    Unknown,
 }

@@ -25,6 +25,8 @@ macro_rules! ids {
 }
 
 ids! {
+    /// The id of an organisation, which sells.
+    OrganisationId
     /// `venue_…`
     VenueId
     /// `event_…`

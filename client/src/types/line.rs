@@ -146,3 +146,104 @@ pub struct WaitlistRequest {
     /// Only side by side.
     pub together: bool,
 }
+
+/// All that the API says of a ticket.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct TicketDetails {
+    /// Its id.
+    pub ticket_id: TicketId,
+    /// The showtime in whose line it is.
+    pub showtime_id: ShowtimeId,
+    /// Tickets are numbered in the order of joining, from 1.
+    pub number: u64,
+    /// Its state.
+    pub state: TicketStage,
+    /// Its place in line; `None` before the line opens.
+    pub place: Option<u64>,
+    /// How many places are called before it; `None` before the line opens.
+    pub ahead: Option<u64>,
+    /// Estimated seconds until it is called.
+    pub eta_seconds: Option<u64>,
+    /// While it is called: the deadline for claiming.
+    #[serde(default, with = "time::serde::rfc3339::option")]
+    pub claim_by: Option<OffsetDateTime>,
+    /// Once it is claimed: when the time to choose seats ends.
+    #[serde(default, with = "time::serde::rfc3339::option")]
+    pub session_expires_at: Option<OffsetDateTime>,
+    /// After how many seconds to ask again.
+    pub poll_after_seconds: u64,
+    /// Opens only this ticket. Only in the response to joining.
+    pub ticket_token: Option<Token>,
+}
+
+/// The states of [`TicketState`], and `Closed`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum TicketStage {
+    /// The line has not opened.
+    Prequeue,
+    /// In line.
+    Waiting,
+    /// May claim.
+    Called,
+    /// Has claimed.
+    Shopping,
+    /// Has bought.
+    Done,
+    /// Given up.
+    Left,
+    /// Not claimed, or not finished, in time.
+    Expired,
+    /// In line or called when the line was closed. It goes on if the line is opened again.
+    Closed,
+    /// One that this client does not know.
+    #[serde(other)]
+    Unknown,
+}
+
+/// All that the API says of a line.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct QueueDetails {
+    /// Its state and its figures.
+    #[serde(flatten)]
+    pub status: QueueStatus,
+    /// When joining begins.
+    #[serde(default, with = "time::serde::rfc3339::option")]
+    pub prequeue_at: Option<OffsetDateTime>,
+    /// When the sale closes.
+    #[serde(default, with = "time::serde::rfc3339::option")]
+    pub closes_at: Option<OffsetDateTime>,
+    /// Whether the line stands still because nothing is free.
+    pub waits_for_seats: bool,
+    /// How many buyers were really called per minute of late.
+    pub rate_achieved: u32,
+    /// SHA-256 of the draw's secret, in hex.
+    pub commitment: String,
+    /// Names the history that `sequence` counts in. It changes when a cluster is restored from a backup.
+    pub history: String,
+}
+
+/// The state of a line.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum QueueState {
+    /// Nobody can join yet.
+    Scheduled,
+    /// Buyers join, and have no place yet.
+    Prequeue,
+    /// Buyers are called.
+    Open,
+    /// Buyers join, and nobody is called.
+    Paused,
+    /// Nobody can join, claim or hold any more.
+    Closed,
+    /// One that this client does not know.
+    #[serde(other)]
+    Unknown,
+}

@@ -13,3 +13,14 @@ pub struct Page {
     #[serde(default)]
     pub next_cursor: Option<String>,
 }
+
+/// A page of a list whose items have a type.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct List<T> {
+    /// The items of this page.
+    pub items: Vec<T>,
+    /// The cursor of the next page, if there is one.
+    pub next_cursor: Option<String>,
+}

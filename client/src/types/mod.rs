@@ -1,27 +1,46 @@
 //! Ids, tokens, money and the bodies of the API, which each gateway describes at `/api/v1/openapi.json`.
+//!
+//! A type that callers can build member by member never changes. Where it has only a part of a body, a second type has
+//! all of it: [`Ticket`] and [`TicketDetails`], [`Sale`] and [`SaleSettings`]. Those are `#[non_exhaustive]`, and grow
+//! with the API. Make such a request with `new` or `default`, then set what else you need:
+//!
+//! ```
+//! let mut change = vestibule_client::SaleChange::default();
+//! change.hold_seconds = Some(600);
+//! change.closes_at = Some(None); // Clears the time.
+//! ```
 
+mod cluster;
+mod draw;
 mod events;
 mod holds;
 mod ids;
+mod kept_back;
 mod line;
 mod lists;
 mod money;
 mod orders;
 mod preview;
+mod reports;
 mod sale;
 mod seats;
 mod showtimes;
+pub(crate) mod times;
 mod tokens;
 mod venues;
 
+pub use cluster::*;
+pub use draw::*;
 pub use events::*;
 pub use holds::*;
 pub use ids::*;
+pub use kept_back::*;
 pub use line::*;
 pub use lists::*;
 pub use money::*;
 pub use orders::*;
 pub use preview::*;
+pub use reports::*;
 pub use sale::*;
 pub use seats::*;
 pub use showtimes::*;

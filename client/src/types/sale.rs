@@ -1,5 +1,6 @@
 //! The settings of a sale.
 
+use super::times;
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
@@ -47,4 +48,145 @@ pub struct AdmissionSettings {
     pub claim_seconds: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub session_seconds: Option<u64>,
+}
+
+/// All settings of a sale.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct SaleSettings {
+    /// How buyers get to the seats.
+    pub method: SaleMethod,
+    /// When joining begins.
+    #[serde(default, with = "time::serde::rfc3339::option")]
+    pub prequeue_at: Option<OffsetDateTime>,
+    /// When the line opens.
+    #[serde(default, with = "time::serde::rfc3339::option")]
+    pub opens_at: Option<OffsetDateTime>,
+    /// When the sale closes.
+    #[serde(default, with = "time::serde::rfc3339::option")]
+    pub closes_at: Option<OffsetDateTime>,
+    /// How fast the line admits buyers.
+    pub admission: AdmissionSettings,
+    /// How long a hold keeps its seats.
+    pub hold_seconds: u64,
+    /// How long a hold may live with all its extensions.
+    pub hold_total_seconds: u64,
+    /// How long an order waits for its payment.
+    pub payment_seconds: u64,
+    /// The most seats in one hold.
+    pub max_seats_per_hold: u32,
+    /// The most seats that one buyer may hold and buy.
+    pub max_seats_per_buyer: u32,
+    /// Whether a choice that leaves a single free seat is refused.
+    pub prevent_orphans: bool,
+    /// Whether it has a waitlist.
+    pub waitlist: bool,
+    /// The public randomness that goes into its draw.
+    pub beacon: Option<Beacon>,
+    /// Until this many hours before the show, wheelchair spaces and companion seats are only for people who need them.
+    pub accessible_opens_hours: Option<u32>,
+    /// Whether `max_seats_per_buyer` also holds for all orders with one e-mail address together.
+    #[serde(default)]
+    pub limit_by_address: bool,
+}
+
+/// Any part of [`SaleSettings`]. `None` is not sent, and `Some(None)` clears a setting.
+#[derive(Debug, Clone, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct SaleChange {
+    /// How buyers get to the seats. Fixed once the line has opened.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub method: Option<SaleMethod>,
+    /// When joining begins. Cleared: at once for a draw, at the opening for other lines.
+    #[serde(skip_serializing_if = "Option::is_none", serialize_with = "times::write_or_clear")]
+    pub prequeue_at: Option<Option<OffsetDateTime>>,
+    /// When the line opens. Cleared: when an organiser opens it.
+    #[serde(skip_serializing_if = "Option::is_none", serialize_with = "times::write_or_clear")]
+    pub opens_at: Option<Option<OffsetDateTime>>,
+    /// When the sale closes. Cleared: when an organiser closes it.
+    #[serde(skip_serializing_if = "Option::is_none", serialize_with = "times::write_or_clear")]
+    pub closes_at: Option<Option<OffsetDateTime>>,
+    /// How fast the line admits buyers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub admission: Option<AdmissionSettings>,
+    /// How long a hold keeps its seats.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub hold_seconds: Option<u64>,
+    /// How long a hold may live with all its extensions.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub hold_total_seconds: Option<u64>,
+    /// How long an order waits for its payment.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub payment_seconds: Option<u64>,
+    /// The most seats in one hold.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max_seats_per_hold: Option<u32>,
+    /// The most seats that one buyer may hold and buy.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max_seats_per_buyer: Option<u32>,
+    /// Whether a choice that leaves a single free seat is refused.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub prevent_orphans: Option<bool>,
+    /// Only `false` is accepted: nobody can join a waitlist yet.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub waitlist: Option<bool>,
+    /// Public randomness for a draw. It needs `opens_at`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub beacon: Option<Option<NewBeacon>>,
+    /// Until this many hours before the show, wheelchair spaces and companion seats are only for people who need them.
+    /// Cleared: anybody may take them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub accessible_opens_hours: Option<Option<u32>>,
+    /// Whether `max_seats_per_buyer` also holds for all orders with one e-mail address together. Only for a showtime
+    /// that is on sale.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limit_by_address: Option<bool>,
+}
+
+/// How buyers get to the seats.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum SaleMethod {
+    /// Through a line that is drawn by lot.
+    Draw,
+    /// Through a line in the order of joining.
+    Fifo,
+    /// Without a line.
+    Passthrough,
+    /// Not at all.
+    Reject,
+    /// One that this client does not know.
+    #[serde(other)]
+    Unknown,
+}
+
+/// The public randomness that goes into a draw.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct Beacon {
+    /// Who publishes it.
+    pub source: String,
+    /// The round that counts.
+    pub round: u64,
+}
+
+/// The public randomness that is to go into a draw.
+#[derive(Debug, Clone, Serialize)]
+#[non_exhaustive]
+pub struct NewBeacon {
+    /// `drand`, a chain of it (`drand:quicknet`), or any other source that people understand.
+    pub source: String,
+    /// The round that counts. For drand, `None` is the first round after the opening.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub round: Option<u64>,
+}
+
+impl NewBeacon {
+    /// Takes what is required, and leaves the rest out.
+    pub fn new(source: impl Into<String>) -> Self {
+        Self { source: source.into(), round: None }
+    }
 }

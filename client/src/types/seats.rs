@@ -1,5 +1,6 @@
 //! Which seats of a showtime are free.
 
+use super::ShowtimeId;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -45,4 +46,46 @@ pub struct Counts {
     pub sold: u64,
     /// Taken off sale.
     pub blocked: u64,
+}
+
+/// All that the API says of the seats of a showtime, or of what changed.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct SeatsDetails {
+    /// The showtime.
+    pub showtime_id: ShowtimeId,
+    /// Names the history that `sequence` counts in.
+    pub history: String,
+    /// The last event that it reflects.
+    pub sequence: u64,
+    /// The event since which only changes are listed; `None` if everything is listed.
+    pub since: Option<u64>,
+    /// How many seats are in each state.
+    pub counts: Counts,
+    /// By seat id.
+    pub states: BTreeMap<String, SeatState>,
+    /// By the name of the area.
+    pub areas: BTreeMap<String, AreaCounts>,
+}
+
+impl SeatsDetails {
+    /// What to pass as `since` next time.
+    pub fn next_since(&self) -> String {
+        format!("{}-{}", self.history, self.sequence)
+    }
+}
+
+/// How many places of an area are in each state.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct AreaCounts {
+    /// Places in all.
+    pub capacity: u32,
+    /// Free to be held.
+    pub available: u32,
+    /// In holds.
+    pub held: u32,
+    /// Sold.
+    pub sold: u32,
 }

@@ -1,7 +1,9 @@
 //! Tokens, and the keys that check them.
 
 use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
 use std::fmt;
+use time::OffsetDateTime;
 
 /// A bearer token. Never printed.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -34,4 +36,24 @@ pub struct Guest {
     pub access_token: Token,
     /// Its lifetime in seconds.
     pub expires_in: u64,
+}
+
+/// Public keys as a JSON Web Key Set (RFC 7517).
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct KeySet {
+    /// The keys, each a JSON Web Key.
+    pub keys: Vec<Map<String, Value>>,
+}
+
+/// A link that opens a ticket or an order on another device.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Link {
+    /// Its address. Whoever has it gets in.
+    pub url: String,
+    /// When it expires.
+    #[serde(with = "time::serde::rfc3339")]
+    pub expires_at: OffsetDateTime,
 }

@@ -1,6 +1,6 @@
 //! Venues, and their layouts.
 
-use super::VenueId;
+use super::{PlanProblem, VenueId};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -47,4 +47,160 @@ pub struct Venue {
     /// Its price categories.
     #[serde(default)]
     pub categories: Value,
+}
+
+/// All that the API says of a new venue.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct VenueDetails {
+    /// Its id.
+    pub venue_id: VenueId,
+    /// The version of its seat map.
+    pub version: u64,
+    /// The IANA name of its time zone.
+    pub time_zone: Option<String>,
+    /// How many seats it has.
+    pub seats: u64,
+    /// Its areas.
+    pub areas: Vec<VenueArea>,
+    /// The names of its price categories.
+    pub categories: Vec<String>,
+    /// What looks wrong in the plan.
+    pub warnings: Vec<PlanProblem>,
+}
+
+/// An area without numbered seats.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct VenueArea {
+    /// Its name.
+    pub name: String,
+    /// Places on sale.
+    pub capacity: u32,
+    /// Its price category.
+    pub category: Option<String>,
+}
+
+/// A venue in the list of an organisation.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct ListedVenue {
+    /// Its id.
+    pub venue_id: VenueId,
+    /// Its name.
+    pub name: String,
+    /// Its city.
+    pub city: String,
+    /// Its country.
+    pub country: String,
+    /// The IANA name of its time zone.
+    pub time_zone: Option<String>,
+}
+
+/// The layout of a venue. It never changes.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct SeatMap {
+    /// The venue.
+    pub venue_id: VenueId,
+    /// The version of this layout.
+    pub version: u64,
+    /// The name of the venue.
+    pub name: String,
+    /// Its city.
+    pub city: String,
+    /// Its country.
+    pub country: String,
+    /// The name of the seating plan.
+    pub plan: String,
+    /// The price categories.
+    pub categories: Vec<MapCategory>,
+    /// The sections with numbered seats.
+    pub sections: Vec<MapSection>,
+    /// The areas without numbered seats.
+    pub areas: Vec<MapArea>,
+}
+
+/// A price category on a seat map.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct MapCategory {
+    /// Its name.
+    pub name: String,
+    /// Its colour.
+    pub color: String,
+}
+
+/// A section on a seat map.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct MapSection {
+    /// Its name.
+    pub name: String,
+    /// Its rows.
+    pub rows: Vec<MapRow>,
+}
+
+/// A row on a seat map.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct MapRow {
+    /// Its name.
+    pub name: String,
+    /// Its seats, from one end to the other.
+    pub seats: Vec<MapSeat>,
+}
+
+/// A seat on a seat map.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct MapSeat {
+    /// Its name, such as `Stalls-C-12`.
+    pub id: Option<String>,
+    /// What is written on the seat.
+    pub label: String,
+    /// From the left, in units of the plan.
+    pub x: f64,
+    /// From the top, in units of the plan.
+    pub y: f64,
+    /// Its price category.
+    pub category: Option<String>,
+    /// What people with special needs have to know of it.
+    pub accessibility: Vec<Accessibility>,
+    /// Whether an aisle follows.
+    pub gap_after: bool,
+}
+
+/// What people with special needs have to know of a seat.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum Accessibility {
+    /// It is a wheelchair space.
+    Wheelchair,
+    /// It is for the companion of somebody in a wheelchair.
+    Companion,
+    /// The view is restricted.
+    RestrictedView,
+    /// It can be reached without steps.
+    StepFree,
+    /// One that this client does not know.
+    #[serde(other)]
+    Unknown,
+}
+
+/// An area on a seat map.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct MapArea {
+    /// Its name.
+    pub id: String,
+    /// Its places.
+    pub capacity: u32,
+    /// Its price category.
+    pub category: Option<String>,
 }

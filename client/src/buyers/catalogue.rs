@@ -1,0 +1,87 @@
+//! What is on: events, showtimes and their seats.
+
+use crate::client::{Call, Connector};
+use crate::path::segments;
+use crate::{
+    Client, Error, Event, EventDetails, EventFilter, EventId, EventSearch, List, Page, SeatMap, Seats, SeatsDetails,
+    Showtime, ShowtimeId, Token, VenueId,
+};
+use bytes::Bytes;
+use serde_json::Value;
+
+/// What is on, for everybody.
+impl<C: Connector> Client<C> {
+    /// The catalogue.
+    pub async fn events(&self, filter: &EventFilter) -> Result<Page, Error> {
+        self.ask(events_call(filter, None)).await
+    }
+
+    /// The catalogue, in a chosen order and with a type for its events.
+    pub async fn search_events(&self, search: &EventSearch) -> Result<List<Event>, Error> {
+        self.ask(events_call(&search.filter, search.next_first.then_some("next"))).await
+    }
+
+    /// One event.
+    pub async fn event(&self, event: &EventId) -> Result<Value, Error> {
+        self.ask(Call::get(segments!["events", event])).await
+    }
+
+    /// The same as [`event`](Self::event), with a type for all that the API says.
+    pub async fn event_details(&self, event: &EventId) -> Result<EventDetails, Error> {
+        self.ask(Call::get(segments!["events", event])).await
+    }
+
+    /// One showtime.
+    pub async fn showtime(&self, showtime: &ShowtimeId) -> Result<Value, Error> {
+        self.ask(Call::get(segments!["showtimes", showtime])).await
+    }
+
+    /// The same as [`showtime`](Self::showtime), with a type for all that the API says.
+    pub async fn showtime_details(&self, showtime: &ShowtimeId) -> Result<Showtime, Error> {
+        self.ask(Call::get(segments!["showtimes", showtime])).await
+    }
+
+    /// The layout of a venue.
+    pub async fn seat_map(&self, token: &Token, venue: &VenueId) -> Result<Value, Error> {
+        self.ask(Call::get(segments!["venues", venue, "seatmap"]).token(token)).await
+    }
+
+    /// The same as [`seat_map`](Self::seat_map), with a type for all that the API says.
+    pub async fn seat_map_details(&self, venue: &VenueId) -> Result<SeatMap, Error> {
+        self.ask(Call::get(segments!["venues", venue, "seatmap"])).await
+    }
+
+    /// All seats, or those that changed since a sequence.
+    pub async fn seats(&self, showtime: &ShowtimeId, since: Option<u64>) -> Result<Seats, Error> {
+        self.ask(seats_call(showtime, since)).await
+    }
+
+    /// All seats, or those that changed since [`SeatsDetails::next_since`] of an earlier response.
+    pub async fn seats_details(&self, showtime: &ShowtimeId, since: Option<&str>) -> Result<SeatsDetails, Error> {
+        self.ask(Call::get(segments!["showtimes", showtime, "seats"]).query("since", since)).await
+    }
+
+    /// The same as [`seats`](Self::seats), but not parsed: for callers that ask often and read only a part.
+    pub async fn seats_bytes(&self, showtime: &ShowtimeId, since: Option<u64>) -> Result<Bytes, Error> {
+        Ok(self.send(seats_call(showtime, since)).await?.body)
+    }
+}
+
+fn events_call(filter: &EventFilter, order: Option<&str>) -> Call<'static> {
+    Call::get("/events")
+        .query("q", filter.q.as_deref())
+        .query("order", order)
+        .query("city", filter.city.as_deref())
+        .query("category", filter.category.as_deref())
+        .query("from", filter.from.as_deref())
+        .query("to", filter.to.as_deref())
+        .page(filter.limit, filter.cursor.as_deref())
+}
+
+fn seats_call(showtime: &ShowtimeId, since: Option<u64>) -> Call<'static> {
+    let path = segments!["showtimes", showtime, "seats"];
+    match since {
+        Some(sequence) => Call::get(format!("{path}?since={sequence}")),
+        None => Call::get(path),
+    }
+}

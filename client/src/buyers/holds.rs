@@ -1,0 +1,79 @@
+//! Holding seats.
+
+use crate::client::{Call, Connector};
+use crate::path::segments;
+use crate::{Client, Error, Hold, HoldChoice, HoldDetails, HoldId, HoldRequest, IdempotencyKey, ShowtimeId, Token};
+use http::Method;
+use serde_json::json;
+
+/// Holds of buyers.
+impl<C: Connector> Client<C> {
+    /// Holds seats, all or none. `token` is the admission token, or the access token where the sale has no line.
+    pub async fn hold(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        request: &HoldRequest,
+        key: &IdempotencyKey,
+    ) -> Result<Hold, Error> {
+        self.ask(Call::post(segments!["showtimes", showtime, "holds"]).token(token).key(key).json(request)).await
+    }
+
+    /// The same as [`hold`](Self::hold), also for the seats of a channel and for wheelchair spaces.
+    pub async fn hold_with(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        choice: &HoldChoice,
+        key: &IdempotencyKey,
+    ) -> Result<HoldDetails, Error> {
+        self.ask(Call::post(segments!["showtimes", showtime, "holds"]).token(token).key(key).json(choice)).await
+    }
+
+    /// A live hold.
+    pub async fn get_hold(&self, token: &Token, hold: &HoldId) -> Result<Hold, Error> {
+        self.ask(Call::get(segments!["holds", hold]).token(token)).await
+    }
+
+    /// The same as [`get_hold`](Self::get_hold), with a type for all that the API says.
+    pub async fn hold_details(&self, token: &Token, hold: &HoldId) -> Result<HoldDetails, Error> {
+        self.ask(Call::get(segments!["holds", hold]).token(token)).await
+    }
+
+    /// Extends a hold.
+    pub async fn extend_hold(&self, token: &Token, hold: &HoldId, key: &IdempotencyKey) -> Result<Hold, Error> {
+        self.ask(Call::post(segments!["holds", hold, "extend"]).token(token).key(key)).await
+    }
+
+    /// Adds seats to a hold and removes others, all or nothing. The ones to remove are given by name, or as places of
+    /// an area.
+    pub async fn change_hold(
+        &self,
+        token: &Token,
+        hold: &HoldId,
+        add: Option<&HoldRequest>,
+        remove: Option<&HoldRequest>,
+        key: &IdempotencyKey,
+    ) -> Result<Hold, Error> {
+        let body = json!({"add": add, "remove": remove});
+        self.ask(Call::new(Method::PATCH, segments!["holds", hold]).token(token).key(key).json(&body)).await
+    }
+
+    /// The same as [`change_hold`](Self::change_hold), also for the seats of a channel and for wheelchair spaces.
+    pub async fn change_hold_with(
+        &self,
+        token: &Token,
+        hold: &HoldId,
+        add: Option<&HoldChoice>,
+        remove: Option<&HoldRequest>,
+        key: &IdempotencyKey,
+    ) -> Result<HoldDetails, Error> {
+        let body = json!({"add": add, "remove": remove});
+        self.ask(Call::new(Method::PATCH, segments!["holds", hold]).token(token).key(key).json(&body)).await
+    }
+
+    /// Releases a hold.
+    pub async fn release_hold(&self, token: &Token, hold: &HoldId) -> Result<(), Error> {
+        self.tell(Call::new(Method::DELETE, segments!["holds", hold]).token(token)).await
+    }
+}

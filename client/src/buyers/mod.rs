@@ -1,0 +1,6 @@
+//! The calls of buyers: the catalogue, the line, holds, orders and payments.
+
+mod catalogue;
+mod holds;
+mod line;
+mod orders;

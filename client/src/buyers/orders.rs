@@ -1,0 +1,93 @@
+//! Ordering, paying, and getting the passes.
+
+use crate::client::{Call, Connector};
+use crate::path::segments;
+use crate::{
+    Client, Error, HoldId, IdempotencyKey, List, NewOrder, Order, OrderDetails, OrderId, Pass, PassDetails, Payment,
+    PaymentDetails, Token,
+};
+use serde::Deserialize;
+use serde_json::json;
+
+/// Orders of buyers.
+impl<C: Connector> Client<C> {
+    /// Makes an order from a hold.
+    pub async fn order(
+        &self,
+        access: &Token,
+        hold: &HoldId,
+        email: &str,
+        key: &IdempotencyKey,
+    ) -> Result<Order, Error> {
+        let body = json!({"holdId": hold, "email": email});
+        self.ask(Call::post("/orders").token(access).key(key).json(&body)).await
+    }
+
+    /// The same as [`order`](Self::order), with the buyer's name.
+    pub async fn place_order(
+        &self,
+        access: &Token,
+        order: &NewOrder,
+        key: &IdempotencyKey,
+    ) -> Result<OrderDetails, Error> {
+        self.ask(Call::post("/orders").token(access).key(key).json(order)).await
+    }
+
+    /// An order as it is now.
+    pub async fn get_order(&self, access: &Token, order: &OrderId) -> Result<Order, Error> {
+        self.ask(Call::get(segments!["orders", order]).token(access)).await
+    }
+
+    /// The same as [`get_order`](Self::get_order), with a type for all that the API says.
+    pub async fn order_details(&self, access: &Token, order: &OrderId) -> Result<OrderDetails, Error> {
+        self.ask(Call::get(segments!["orders", order]).token(access)).await
+    }
+
+    /// The passes of a paid order, one for each seat or place: with them buyers enter the venue.
+    pub async fn passes(&self, access: &Token, order: &OrderId) -> Result<Vec<Pass>, Error> {
+        #[derive(Deserialize)]
+        struct Passes {
+            items: Vec<Pass>,
+        }
+        let passes: Passes = self.ask(Call::get(segments!["orders", order, "passes"]).token(access)).await?;
+        Ok(passes.items)
+    }
+
+    /// The same as [`passes`](Self::passes), with a type for all that the API says.
+    pub async fn passes_details(&self, access: &Token, order: &OrderId) -> Result<Vec<PassDetails>, Error> {
+        let list: List<_> = self.ask(Call::get(segments!["orders", order, "passes"]).token(access)).await?;
+        Ok(list.items)
+    }
+
+    /// Cancels an order that is not paid.
+    pub async fn cancel_order(&self, access: &Token, order: &OrderId, key: &IdempotencyKey) -> Result<Order, Error> {
+        self.ask(Call::post(segments!["orders", order, "cancel"]).token(access).key(key)).await
+    }
+
+    /// Pays an order with a card that the payment provider knows as `card`.
+    pub async fn pay(
+        &self,
+        access: &Token,
+        order: &OrderId,
+        card: &str,
+        key: &IdempotencyKey,
+    ) -> Result<Payment, Error> {
+        self.ask(pay_call(access, order, card, key)).await
+    }
+
+    /// The same as [`pay`](Self::pay), with a type for all that the API says.
+    pub async fn pay_order(
+        &self,
+        access: &Token,
+        order: &OrderId,
+        card: &str,
+        key: &IdempotencyKey,
+    ) -> Result<PaymentDetails, Error> {
+        self.ask(pay_call(access, order, card, key)).await
+    }
+}
+
+fn pay_call<'a>(access: &'a Token, order: &OrderId, card: &str, key: &IdempotencyKey) -> Call<'a> {
+    let body = json!({"method": {"type": "card", "token": card}});
+    Call::post(segments!["orders", order, "payments"]).token(access).key(key).json(&body)
+}

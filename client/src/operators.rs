@@ -1,0 +1,80 @@
+//! The calls of operators: the cluster, the health of a gateway, and its public keys.
+
+use crate::client::{Call, Connector};
+use crate::path::segments;
+use crate::{Client, ClusterStatus, Error, GroupLeader, Health, KeySet, Node, Rebalancing, Token};
+use http::Method;
+use serde_json::{Value, json};
+
+/// Calls of operators; `token` is an access token of that role.
+impl<C: Connector> Client<C> {
+    /// The nodes and groups, and what is wrong with them.
+    pub async fn cluster(&self, token: &Token) -> Result<ClusterStatus, Error> {
+        self.ask(Call::get("/admin/cluster").token(token)).await
+    }
+
+    /// Registers a node at `host:port`. [`rebalance`](Self::rebalance) then moves groups to it.
+    pub async fn add_node(&self, token: &Token, node: u64, address: &str) -> Result<Node, Error> {
+        self.ask(Call::post("/admin/nodes").token(token).json(&json!({"id": node, "address": address}))).await
+    }
+
+    /// Moves all groups away from a node, then removes it. With `force`, even if fewer active nodes are left than a
+    /// group needs.
+    pub async fn remove_node(&self, token: &Token, node: u64, force: bool) -> Result<Node, Error> {
+        let call = Call::new(Method::DELETE, segments!["admin", "nodes", node]);
+        self.ask(call.query("force", force.then_some("true")).token(token)).await
+    }
+
+    /// Moves all groups away from a node, which stays. With `force`, even if fewer active nodes are left than a group
+    /// needs.
+    pub async fn drain_node(&self, token: &Token, node: u64, force: bool) -> Result<Node, Error> {
+        let call = Call::post(segments!["admin", "nodes", node, "drain"]);
+        self.ask(call.query("force", force.then_some("true")).token(token)).await
+    }
+
+    /// Lets a node take groups again.
+    pub async fn activate_node(&self, token: &Token, node: u64) -> Result<Node, Error> {
+        self.ask(Call::new(Method::DELETE, segments!["admin", "nodes", node, "drain"]).token(token)).await
+    }
+
+    /// Spreads the groups evenly over the active nodes.
+    pub async fn rebalance(&self, token: &Token) -> Result<Rebalancing, Error> {
+        self.ask(Call::post("/admin/rebalance").token(token)).await
+    }
+
+    /// Has another node lead a group.
+    pub async fn transfer_leader(&self, token: &Token, group: u32, node: u64) -> Result<GroupLeader, Error> {
+        self.ask(Call::post(segments!["admin", "groups", group, "transfer"]).token(token).json(&json!({"to": node})))
+            .await
+    }
+
+    /// Whether a gateway is running. This path is not under `/api/v1`.
+    pub async fn health_live(&self) -> Result<(), Error> {
+        self.tell(Call::get_at_root("/health/live")).await
+    }
+
+    /// Whether a gateway can serve requests. This path is not under `/api/v1`.
+    pub async fn health_ready(&self) -> Result<(), Error> {
+        self.tell(Call::get_at_root("/health/ready")).await
+    }
+
+    /// The same as [`health_ready`](Self::health_ready), with the nodes that the gateway cannot reach.
+    pub async fn health_details(&self) -> Result<Health, Error> {
+        self.ask(Call::get_at_root("/health/ready")).await
+    }
+
+    /// The public keys that tokens are checked with.
+    pub async fn token_keys(&self) -> Result<KeySet, Error> {
+        self.ask(Call::get_at_root("/.well-known/jwks.json")).await
+    }
+
+    /// The public keys that the codes of passes are checked with.
+    pub async fn pass_keys(&self) -> Result<KeySet, Error> {
+        self.ask(Call::get_at_root("/.well-known/pass-keys.json")).await
+    }
+
+    /// The description of all calls, as an OpenAPI 3.1 document.
+    pub async fn openapi(&self) -> Result<Value, Error> {
+        self.ask(Call::get("/openapi.json")).await
+    }
+}

@@ -1,0 +1,91 @@
+//! Finding orders, changing them, and refunding them.
+
+use crate::client::{Call, Connector};
+use crate::path::segments;
+use crate::{
+    Client, Error, IdempotencyKey, Link, List, NewRefund, Order, OrderChange, OrderDetails, OrderFilter, OrderId,
+    Refund, RefundPart, Token,
+};
+use http::Method;
+use serde::Serialize;
+use serde_json::json;
+
+/// The box office; `token` is that of an organiser.
+impl<C: Connector> Client<C> {
+    /// Finds orders of the organisation, the newest first.
+    pub async fn orders(&self, token: &Token, filter: &OrderFilter) -> Result<List<OrderDetails>, Error> {
+        let state = json!(filter.state);
+        let call = Call::get("/orders")
+            .token(token)
+            .query("showtimeId", filter.showtime_id.as_ref().map(|id| id.0.as_str()))
+            .query("q", filter.q.as_deref())
+            .query("state", state.as_str());
+        self.ask(call.page(filter.limit, filter.cursor.as_deref())).await
+    }
+
+    /// Changes the address of an order, or the buyer's name.
+    pub async fn change_order(
+        &self,
+        token: &Token,
+        order: &OrderId,
+        change: &OrderChange,
+        key: &IdempotencyKey,
+    ) -> Result<OrderDetails, Error> {
+        self.ask(Call::new(Method::PATCH, segments!["orders", order]).token(token).key(key).json(change)).await
+    }
+
+    /// Makes a link that opens the passes of an order on any device.
+    pub async fn link_order(&self, token: &Token, order: &OrderId) -> Result<Link, Error> {
+        self.ask(Call::post(segments!["orders", order, "link"]).token(token)).await
+    }
+
+    /// Refunds an order, or some seats of it.
+    pub async fn refund(
+        &self,
+        token: &Token,
+        order: &OrderId,
+        seats: Option<&[String]>,
+        reason: &str,
+        key: &IdempotencyKey,
+    ) -> Result<Order, Error> {
+        let body = match seats {
+            Some(seats) => json!({"seats": seats, "reason": reason}),
+            None => json!({"reason": reason}),
+        };
+        self.ask(Call::post(segments!["orders", order, "refunds"]).token(token).key(key).json(&body)).await
+    }
+
+    /// Refunds a part of an order, or any amount. With `keep_seats` the buyer keeps the seats.
+    pub async fn refund_part(
+        &self,
+        token: &Token,
+        order: &OrderId,
+        part: &RefundPart,
+        keep_seats: bool,
+        reason: &str,
+        key: &IdempotencyKey,
+    ) -> Result<Order, Error> {
+        #[derive(Serialize)]
+        #[serde(rename_all = "camelCase")]
+        struct Body<'a> {
+            #[serde(flatten)]
+            part: &'a RefundPart,
+            #[serde(skip_serializing_if = "std::ops::Not::not")]
+            keep_seats: bool,
+            reason: &'a str,
+        }
+        let body = Body { part, keep_seats, reason };
+        self.ask(Call::post(segments!["orders", order, "refunds"]).token(token).key(key).json(&body)).await
+    }
+
+    /// Refunds an order or a part of it, and says who sends the money.
+    pub async fn refund_order(
+        &self,
+        token: &Token,
+        order: &OrderId,
+        refund: &NewRefund,
+        key: &IdempotencyKey,
+    ) -> Result<Refund, Error> {
+        self.ask(Call::post(segments!["orders", order, "refunds"]).token(token).key(key).json(refund)).await
+    }
+}

@@ -1,0 +1,68 @@
+//! The events of an organisation.
+
+use crate::client::{Call, Connector};
+use crate::path::segments;
+use crate::{Client, Error, Event, EventChange, EventId, EventVersion, IdempotencyKey, NewEvent, Token};
+use http::Method;
+use serde::Deserialize;
+use serde_json::Value;
+
+/// Events; `token` is that of an organiser.
+impl<C: Connector> Client<C> {
+    /// Creates an event.
+    pub async fn create_event(&self, token: &Token, event: &NewEvent, key: &IdempotencyKey) -> Result<EventId, Error> {
+        #[derive(Deserialize)]
+        #[serde(rename_all = "camelCase")]
+        struct Made {
+            event_id: EventId,
+        }
+        let made: Made = self.ask(Call::post("/events").token(token).key(key).json(event)).await?;
+        Ok(made.event_id)
+    }
+
+    /// The same as [`create_event`](Self::create_event), and returns the version as well.
+    pub async fn add_event(
+        &self,
+        token: &Token,
+        event: &NewEvent,
+        key: &IdempotencyKey,
+    ) -> Result<EventVersion, Error> {
+        self.ask(Call::post("/events").token(token).key(key).json(event)).await
+    }
+
+    /// Changes parts of an event.
+    pub async fn update_event(&self, token: &Token, event: &EventId, change: &Value) -> Result<Value, Error> {
+        self.ask(Call::new(Method::PATCH, segments!["events", event]).token(token).json(change)).await
+    }
+
+    /// Changes parts of an event. With `version`, nothing is done if it has changed since.
+    pub async fn change_event(
+        &self,
+        token: &Token,
+        event: &EventId,
+        change: &EventChange,
+        version: Option<u64>,
+        key: &IdempotencyKey,
+    ) -> Result<Event, Error> {
+        self.ask(
+            Call::new(Method::PATCH, segments!["events", event]).token(token).key(key).version(version).json(change),
+        )
+        .await
+    }
+
+    /// Deletes an event.
+    pub async fn delete_event(&self, token: &Token, event: &EventId) -> Result<(), Error> {
+        self.tell(Call::new(Method::DELETE, segments!["events", event]).token(token)).await
+    }
+
+    /// Deletes an event that has no showtimes. With `version`, nothing is done if it has changed since.
+    pub async fn remove_event(
+        &self,
+        token: &Token,
+        event: &EventId,
+        version: Option<u64>,
+        key: &IdempotencyKey,
+    ) -> Result<(), Error> {
+        self.tell(Call::new(Method::DELETE, segments!["events", event]).token(token).key(key).version(version)).await
+    }
+}

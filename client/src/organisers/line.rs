@@ -1,0 +1,75 @@
+//! Steering a line.
+
+use crate::client::{Call, Connector};
+use crate::path::segments;
+use crate::{Client, Error, IdempotencyKey, QueueDetails, QueueOrder, QueueStatus, ShowtimeId, Token};
+use serde_json::json;
+
+/// Control of a line; `token` is that of an organiser.
+impl<C: Connector> Client<C> {
+    /// Pauses, resumes, opens or closes a line.
+    pub async fn order_queue(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        order: QueueOrder,
+        key: &IdempotencyKey,
+    ) -> Result<QueueStatus, Error> {
+        let word = match order {
+            QueueOrder::Pause => "pause",
+            QueueOrder::Resume => "resume",
+            QueueOrder::Open => "open",
+            QueueOrder::Close => "close",
+        };
+        self.ask(Call::post(segments!["showtimes", showtime, "queue", word]).token(token).key(key)).await
+    }
+
+    /// Has a line that was opened early wait for its time again.
+    pub async fn await_opening(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        key: &IdempotencyKey,
+    ) -> Result<QueueDetails, Error> {
+        self.ask(Call::post(segments!["showtimes", showtime, "queue", "wait"]).token(token).key(key)).await
+    }
+
+    /// Shows a message to everybody in line.
+    pub async fn queue_message(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        text: &str,
+        key: &IdempotencyKey,
+    ) -> Result<QueueStatus, Error> {
+        let path = segments!["showtimes", showtime, "queue", "message"];
+        self.ask(Call::post(path).token(token).key(key).json(&json!({"text": text}))).await
+    }
+
+    /// Takes the message of a line away.
+    pub async fn clear_queue_message(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        key: &IdempotencyKey,
+    ) -> Result<QueueDetails, Error> {
+        let path = segments!["showtimes", showtime, "queue", "message"];
+        self.ask(Call::post(path).token(token).key(key).json(&json!({"text": null}))).await
+    }
+
+    /// Records the public randomness for which the line waits. For drand it is the signature of the round, followed by
+    /// the previous signature if the round signs that too.
+    pub async fn record_beacon(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        round: u64,
+        randomness: &[u8],
+        key: &IdempotencyKey,
+    ) -> Result<QueueStatus, Error> {
+        let path = segments!["showtimes", showtime, "queue", "beacon"];
+        let hex: String = randomness.iter().map(|byte| format!("{byte:02x}")).collect();
+        let body = json!({"round": round, "randomness": hex});
+        self.ask(Call::post(path).token(token).key(key).json(&body)).await
+    }
+}

@@ -1,0 +1,48 @@
+//! What was sold, and who comes.
+
+use crate::client::{Call, Connector};
+use crate::path::segments;
+use crate::{Client, Error, FileFormat, GuestList, Report, SalesReport, ShowtimeId, Token};
+use bytes::Bytes;
+use serde_json::Value;
+
+/// Reports; `token` is that of an organiser.
+impl<C: Connector> Client<C> {
+    /// Counts and revenue of a showtime.
+    pub async fn report(&self, token: &Token, showtime: &ShowtimeId) -> Result<Value, Error> {
+        self.ask(Call::get(segments!["showtimes", showtime, "report"]).token(token)).await
+    }
+
+    /// The same as [`report`](Self::report), with a type for all that the API says.
+    pub async fn report_details(&self, token: &Token, showtime: &ShowtimeId) -> Result<Report, Error> {
+        self.ask(Call::get(segments!["showtimes", showtime, "report"]).token(token)).await
+    }
+
+    /// What was sold, by day, channel and category.
+    pub async fn sales(&self, token: &Token, showtime: &ShowtimeId) -> Result<SalesReport, Error> {
+        self.ask(Call::get(segments!["showtimes", showtime, "sales"]).token(token)).await
+    }
+
+    /// The same as [`sales`](Self::sales), as a file for a spreadsheet.
+    pub async fn sales_file(&self, token: &Token, showtime: &ShowtimeId, format: FileFormat) -> Result<Bytes, Error> {
+        Ok(self.send(file_call(segments!["showtimes", showtime, "sales"], format).token(token)).await?.body)
+    }
+
+    /// Who comes, by name.
+    pub async fn guests(&self, token: &Token, showtime: &ShowtimeId) -> Result<GuestList, Error> {
+        self.ask(Call::get(segments!["showtimes", showtime, "guests"]).token(token)).await
+    }
+
+    /// The same as [`guests`](Self::guests), as a file for a spreadsheet.
+    pub async fn guests_file(&self, token: &Token, showtime: &ShowtimeId, format: FileFormat) -> Result<Bytes, Error> {
+        Ok(self.send(file_call(segments!["showtimes", showtime, "guests"], format).token(token)).await?.body)
+    }
+}
+
+fn file_call(path: String, format: FileFormat) -> Call<'static> {
+    let name = match format {
+        FileFormat::Csv => "csv",
+        FileFormat::Xlsx => "xlsx",
+    };
+    Call::get(path).query("format", Some(name))
+}

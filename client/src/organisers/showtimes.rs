@@ -1,0 +1,148 @@
+//! Planning showtimes, putting them on sale, and changing how they are sold.
+
+use crate::client::{Call, Connector};
+use crate::path::segments;
+use crate::{
+    Client, Draft, DraftChange, Error, IdempotencyKey, List, MadeShowtime, NewShowtime, NewShowtimeAnswer,
+    OtherShowtimes, Publication, Sale, SaleChange, SaleSettings, Showtime, ShowtimeId, ShowtimeRequest, Token,
+};
+use http::Method;
+use serde::Serialize;
+use time::OffsetDateTime;
+
+/// Showtimes and drafts; `token` is that of an organiser.
+impl<C: Connector> Client<C> {
+    /// Puts a showtime on sale.
+    pub async fn create_showtime(
+        &self,
+        token: &Token,
+        showtime: &NewShowtime,
+        key: &IdempotencyKey,
+    ) -> Result<NewShowtimeAnswer, Error> {
+        self.ask(Call::post("/showtimes").token(token).key(key).json(showtime)).await
+    }
+
+    /// Puts a showtime on sale in a venue that has others at that time.
+    pub async fn create_showtime_among(
+        &self,
+        token: &Token,
+        showtime: &NewShowtime,
+        others: &OtherShowtimes,
+        key: &IdempotencyKey,
+    ) -> Result<NewShowtimeAnswer, Error> {
+        #[derive(Serialize)]
+        struct Among<'a> {
+            #[serde(flatten)]
+            showtime: &'a NewShowtime,
+            #[serde(flatten)]
+            others: &'a OtherShowtimes,
+        }
+        self.ask(Call::post("/showtimes").token(token).key(key).json(&Among { showtime, others })).await
+    }
+
+    /// The same as [`create_showtime`](Self::create_showtime), with all settings of a sale.
+    pub async fn put_on_sale(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeRequest,
+        key: &IdempotencyKey,
+    ) -> Result<MadeShowtime, Error> {
+        self.ask(Call::post("/showtimes").token(token).key(key).json(showtime)).await
+    }
+
+    /// Changes settings of a sale, and returns all of them.
+    pub async fn update_sale(&self, token: &Token, showtime: &ShowtimeId, change: &Sale) -> Result<Sale, Error> {
+        self.ask(Call::new(Method::PATCH, segments!["showtimes", showtime, "sale"]).token(token).json(change)).await
+    }
+
+    /// Changes any settings of a sale, and returns all of them. `version` is for drafts: nothing is done if the draft
+    /// has changed since.
+    pub async fn change_sale(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        change: &SaleChange,
+        version: Option<u64>,
+        key: &IdempotencyKey,
+    ) -> Result<SaleSettings, Error> {
+        let call = Call::new(Method::PATCH, segments!["showtimes", showtime, "sale"]);
+        self.ask(call.token(token).key(key).version(version).json(change)).await
+    }
+
+    /// Plans a showtime. It may lack anything until it is published.
+    pub async fn create_draft(
+        &self,
+        token: &Token,
+        parts: &DraftChange,
+        key: &IdempotencyKey,
+    ) -> Result<MadeShowtime, Error> {
+        #[derive(Serialize)]
+        struct Body<'a> {
+            draft: bool,
+            #[serde(flatten)]
+            parts: &'a DraftChange,
+        }
+        self.ask(Call::post("/showtimes").token(token).key(key).json(&Body { draft: true, parts })).await
+    }
+
+    /// The drafts of the organisation. Without `limit`, all of them.
+    pub async fn drafts(&self, token: &Token, limit: Option<u32>, cursor: Option<&str>) -> Result<List<Draft>, Error> {
+        self.ask(Call::get("/drafts").token(token).page(limit, cursor)).await
+    }
+
+    /// One draft. Once it is published, this gives [`Error::Malformed`]: use
+    /// [`showtime_details`](Self::showtime_details).
+    pub async fn draft(&self, token: &Token, showtime: &ShowtimeId) -> Result<Draft, Error> {
+        self.ask(Call::get(segments!["showtimes", showtime]).token(token)).await
+    }
+
+    /// Changes parts of a draft. With `version`, nothing is done if it has changed since.
+    pub async fn change_draft(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        change: &DraftChange,
+        version: Option<u64>,
+        key: &IdempotencyKey,
+    ) -> Result<Draft, Error> {
+        let call = Call::new(Method::PATCH, segments!["showtimes", showtime]);
+        self.ask(call.token(token).key(key).version(version).json(change)).await
+    }
+
+    /// Deletes a draft.
+    pub async fn discard_draft(&self, token: &Token, showtime: &ShowtimeId, key: &IdempotencyKey) -> Result<(), Error> {
+        self.tell(Call::new(Method::DELETE, segments!["showtimes", showtime]).token(token).key(key)).await
+    }
+
+    /// Puts a draft on sale, one showtime for each of its dates, and returns the first. With `version`, nothing is done
+    /// if the draft has changed since.
+    pub async fn publish_draft(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        how: &Publication,
+        version: Option<u64>,
+        key: &IdempotencyKey,
+    ) -> Result<Showtime, Error> {
+        let path = segments!["showtimes", showtime, "publish"];
+        self.ask(Call::post(path).token(token).key(key).version(version).json(how)).await
+    }
+
+    /// Makes a draft of the same showtime at other times.
+    pub async fn copy_showtime(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        starts_at: &[OffsetDateTime],
+        key: &IdempotencyKey,
+    ) -> Result<MadeShowtime, Error> {
+        #[derive(Serialize)]
+        #[serde(rename_all = "camelCase")]
+        struct Body<'a> {
+            #[serde(serialize_with = "crate::types::times::write_all")]
+            starts_at: &'a [OffsetDateTime],
+        }
+        let path = segments!["showtimes", showtime, "copy"];
+        self.ask(Call::post(path).token(token).key(key).json(&Body { starts_at })).await
+    }
+}

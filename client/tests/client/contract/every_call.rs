@@ -1,0 +1,332 @@
+//! Every call of the client. One whose request has optional parts is made with all of them, and with none.
+
+use super::comparison::{Comparison, Make};
+use bytes::Bytes;
+use serde_json::json;
+use serde_json::value::RawValue;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Debug;
+use time::OffsetDateTime;
+use vestibule_client::*;
+
+/// A request with some of its members set.
+macro_rules! with {
+    ($request:expr, $($member:ident: $value:expr),+ $(,)?) => {{
+        let mut request = $request;
+        $(request.$member = $value;)+
+        request
+    }};
+}
+
+pub(super) async fn make(comparison: &mut Comparison<'_>) {
+    let (client, arguments) = (&comparison.client.clone(), &RefCell::new(BTreeSet::new()));
+    macro_rules! calls {
+        ($($name:ident($($argument:expr),*);)+) => {$(
+            let make: Make<'_> = &|| Box::pin(async { shown(client.$name($(noted($argument, arguments)),*).await) });
+            comparison.call(stringify!($name), make).await;
+        )+};
+    }
+    let (token, key) = (&Token::new("secret"), &client.new_key());
+    let (venue, event, showtime) =
+        (&VenueId::from("venue_1"), &EventId::from("event_1"), &ShowtimeId::from("showtime_1"));
+    let (ticket, hold, order) = (&TicketId::from("ticket_1"), &HoldId::from("hold_1"), &OrderId::from("order_1"));
+    let text = || "a b&c".to_owned();
+    let (seats, time) = (&[text()][..], OffsetDateTime::UNIX_EPOCH);
+    let money = || Money { amount: 5, currency: "EUR".to_owned() };
+
+    let filter = EventFilter {
+        q: Some(text()),
+        city: Some(text()),
+        category: Some(text()),
+        from: Some(text()),
+        to: Some(text()),
+        limit: Some(1),
+        cursor: Some(text()),
+    };
+    calls! {
+        events(&EventFilter::default());
+        events(&filter);
+        search_events(&EventSearch::default());
+        search_events(&with!(EventSearch::default(), filter: filter.clone(), next_first: true));
+        event(event);
+        event_details(event);
+        showtime(showtime);
+        showtime_details(showtime);
+        seat_map(token, venue);
+        seat_map_details(venue);
+        seats(showtime, None);
+        seats(showtime, Some(1));
+        seats_bytes(showtime, Some(1));
+        seats_details(showtime, None);
+        seats_details(showtime, Some("ab-1"));
+    }
+
+    let entry = &EntryId::from("entry_1");
+    calls! {
+        guest();
+        renew_guest(token);
+        join(token, showtime);
+        ticket(token, showtime, ticket);
+        ticket_details(token, showtime, ticket);
+        claim(token, showtime, ticket);
+        extend_ticket(token, showtime, ticket, key);
+        link_ticket(token, showtime, ticket);
+        leave(token, showtime, ticket);
+        receipt(token, showtime, ticket);
+        receipt_details(token, showtime, ticket);
+        queue_status(showtime);
+        queue_details(showtime);
+        draw(showtime);
+        draw_details(showtime);
+        join_waitlist(token, showtime, &WaitlistRequest { quantity: 1, category: Some(text()), together: true }, key);
+        waitlist_entry(token, showtime, entry);
+        leave_waitlist(token, showtime, entry);
+    }
+
+    let named = &HoldRequest::Seats { seats: seats.to_vec() };
+    let any = BestSeats { quantity: 1, ..BestSeats::default() };
+    let best = BestSeats {
+        quantity: 1,
+        category: Some(text()),
+        section: Some(text()),
+        accessible: Some(true),
+        companion: Some(true),
+        together: Some(true),
+    };
+    let choice =
+        &with!(HoldChoice::new(named.clone()), code: Some(text()), channel: Some(text()), accessible: Some(true));
+    calls! {
+        hold(token, showtime, named, key);
+        hold(token, showtime, &HoldRequest::Best { best: any.clone() }, key);
+        hold(token, showtime, &HoldRequest::Best { best: best.clone() }, key);
+        hold(token, showtime, &HoldRequest::Area { area: text(), quantity: 1 }, key);
+        hold_with(token, showtime, &HoldChoice::new(named.clone()), key);
+        hold_with(token, showtime, choice, key);
+        get_hold(token, hold);
+        hold_details(token, hold);
+        extend_hold(token, hold, key);
+        change_hold(token, hold, None, None, key);
+        change_hold(token, hold, Some(named), Some(named), key);
+        change_hold_with(token, hold, None, None, key);
+        change_hold_with(token, hold, Some(choice), Some(named), key);
+        release_hold(token, hold);
+        order(token, hold, "ann@example.org", key);
+        place_order(token, &NewOrder::new(hold.clone(), text()), key);
+        place_order(token, &with!(NewOrder::new(hold.clone(), text()), name: Some(text())), key);
+        get_order(token, order);
+        order_details(token, order);
+        passes(token, order);
+        passes_details(token, order);
+        cancel_order(token, order, key);
+        pay(token, order, "tok_ok", key);
+        pay_order(token, order, "tok_ok", key);
+    }
+
+    let plan = &RawValue::from_string("{}".to_owned()).unwrap();
+    let bare_venue = NewVenue { name: "Royal", city: "London", country: "GB", plan, areas: &[] };
+    let areas = &[NewArea { name: text(), capacity: 1, category: text() }];
+    let new_venue = &NewVenue { areas, ..bare_venue };
+    let new_event =
+        &NewEvent { title: text(), description: text(), category: text(), city: text(), performers: vec![text()] };
+    let event_change = &with!(
+        EventChange::default(),
+        title: Some(text()),
+        description: Some(text()),
+        category: Some(text()),
+        city: Some(text()),
+        performers: Some(vec![text()]),
+    );
+    calls! {
+        venues(token, None, None);
+        venues(token, Some(1), Some("next"));
+        create_venue(token, &bare_venue, key);
+        create_venue(token, new_venue, key);
+        create_venue_in_zone(token, new_venue, "Europe/London", key);
+        add_venue(token, &bare_venue, None, key);
+        add_venue(token, new_venue, Some("Europe/London"), key);
+        preview_venue(token, "row,seat");
+        preview_details(token, Bytes::from("row,seat"), &[][..]);
+        preview_details(token, Bytes::from("row,seat"), &[(1, "sell"), (2, "wheelchair")][..]);
+        create_event(token, new_event, key);
+        add_event(token, new_event, key);
+        update_event(token, event, &json!({}));
+        change_event(token, event, &EventChange::default(), None, key);
+        change_event(token, event, event_change, Some(1), key);
+        delete_event(token, event);
+        remove_event(token, event, None, key);
+        remove_event(token, event, Some(1), key);
+    }
+
+    let admission = AdmissionSettings {
+        rate_per_minute: Some(1),
+        max_active: Some(1),
+        claim_seconds: Some(1),
+        session_seconds: Some(1),
+    };
+    let sale = Sale {
+        method: Some("draw".to_owned()),
+        prequeue_at: Some(time),
+        opens_at: Some(time),
+        closes_at: Some(time),
+        admission: Some(admission.clone()),
+        hold_seconds: Some(1),
+        hold_total_seconds: Some(1),
+        payment_seconds: Some(1),
+        max_seats_per_hold: Some(1),
+        max_seats_per_buyer: Some(1),
+        prevent_orphans: Some(true),
+        waitlist: Some(false),
+    };
+    let sale_change = with!(
+        SaleChange::default(),
+        method: Some(SaleMethod::Draw),
+        prequeue_at: Some(Some(time)),
+        opens_at: Some(Some(time)),
+        closes_at: Some(Some(time)),
+        admission: Some(admission),
+        hold_seconds: Some(1),
+        hold_total_seconds: Some(1),
+        payment_seconds: Some(1),
+        max_seats_per_hold: Some(1),
+        max_seats_per_buyer: Some(1),
+        prevent_orphans: Some(true),
+        waitlist: Some(false),
+        beacon: Some(Some(with!(NewBeacon::new("drand"), round: Some(1)))),
+        accessible_opens_hours: Some(Some(1)),
+        limit_by_address: Some(true),
+    );
+    let cleared = with!(
+        SaleChange::default(),
+        prequeue_at: Some(None),
+        opens_at: Some(None),
+        closes_at: Some(None),
+        admission: Some(AdmissionSettings::default()),
+        beacon: Some(None),
+        accessible_opens_hours: Some(None),
+    );
+    let any_round = with!(SaleChange::default(), beacon: Some(Some(NewBeacon::new("drand"))));
+    let (prices, others) = (BTreeMap::from([(text(), money())]), || vec![showtime.clone()]);
+    let new_showtime = &NewShowtime {
+        event_id: event.clone(),
+        venue_id: venue.clone(),
+        starts_at: time,
+        prices: prices.clone(),
+        sale: sale.clone(),
+    };
+    let bare_request = ShowtimeRequest::new(event.clone(), venue.clone(), time, prices.clone());
+    let request =
+        with!(bare_request.clone(), sale: Some(sale_change.clone()), alongside: Some(others()), replaces: others());
+    let draft = with!(
+        DraftChange::default(),
+        event_id: Some(event.clone()),
+        event: Some(new_event.clone()),
+        venue_id: Some(venue.clone()),
+        starts_at: vec![time],
+        prices: Some(prices),
+        sale: Some(sale_change.clone()),
+    );
+    let publication = with!(Publication::default(), open_now: true, alongside: Some(others()), replaces: others());
+    calls! {
+        create_showtime(token, new_showtime, key);
+        create_showtime_among(token, new_showtime, &OtherShowtimes::default(), key);
+        create_showtime_among(token, new_showtime, &OtherShowtimes { alongside: others(), replaces: others() }, key);
+        put_on_sale(token, &bare_request, key);
+        put_on_sale(token, &request, key);
+        update_sale(token, showtime, &Sale::default());
+        update_sale(token, showtime, &sale);
+        change_sale(token, showtime, &SaleChange::default(), None, key);
+        change_sale(token, showtime, &sale_change, Some(1), key);
+        change_sale(token, showtime, &cleared, None, key);
+        change_sale(token, showtime, &any_round, None, key);
+        create_draft(token, &DraftChange::default(), key);
+        create_draft(token, &draft, key);
+        drafts(token, None, None);
+        drafts(token, Some(1), Some("next"));
+        draft(token, showtime);
+        change_draft(token, showtime, &DraftChange::default(), None, key);
+        change_draft(token, showtime, &draft, Some(1), key);
+        discard_draft(token, showtime, key);
+        publish_draft(token, showtime, &Publication::default(), None, key);
+        publish_draft(token, showtime, &publication, Some(1), key);
+        copy_showtime(token, showtime, &[time][..], key);
+        order_queue(token, showtime, QueueOrder::Open, key);
+        order_queue(token, showtime, QueueOrder::Pause, key);
+        order_queue(token, showtime, QueueOrder::Resume, key);
+        order_queue(token, showtime, QueueOrder::Close, key);
+        await_opening(token, showtime, key);
+        queue_message(token, showtime, "Doors open at seven.", key);
+        clear_queue_message(token, showtime, key);
+        record_beacon(token, showtime, 1, &[0xb0][..], key);
+    }
+
+    let block = NewBlock::new(seats.to_vec(), text());
+    let order_filter = with!(
+        OrderFilter::default(),
+        showtime_id: Some(showtime.clone()),
+        q: Some(text()),
+        state: Some(OrderState::RefundDue),
+        limit: Some(1),
+        cursor: Some(text()),
+    );
+    let places = RefundPart::Places { area: text(), quantity: 1 };
+    calls! {
+        blocks(token, showtime);
+        block_seats(token, showtime, seats, "Press", key);
+        keep_back(token, showtime, &block, key);
+        keep_back(token, showtime, &with!(block.clone(), channel: Some(text()), only_free: true), key);
+        unblock_seats(token, showtime, seats);
+        release_seats(token, showtime, seats, key);
+        create_code(token, showtime, "channel_1", None);
+        create_code(token, showtime, "channel_1", Some(time));
+        areas(token, showtime);
+        change_area(token, showtime, &AreaChange::new(text()), key);
+        change_area(token, showtime, &with!(AreaChange::new(text()), capacity: Some(1), kept_back: Some(1)), key);
+        orders(token, &OrderFilter::default());
+        orders(token, &order_filter);
+        change_order(token, order, &OrderChange::default(), key);
+        change_order(token, order, &with!(OrderChange::default(), email: Some(text()), name: Some(text())), key);
+        link_order(token, order);
+        refund(token, order, None, "Ill", key);
+        refund(token, order, Some(seats), "Ill", key);
+        refund_part(token, order, &RefundPart::Seats(seats.to_vec()), true, "Ill", key);
+        refund_part(token, order, &RefundPart::Amount(money()), false, "Ill", key);
+        refund_order(token, order, &NewRefund::new("Ill"), key);
+        refund_order(token, order, &with!(NewRefund::new("Ill"), part: Some(places.clone()), keep_seats: true), key);
+        report(token, showtime);
+        report_details(token, showtime);
+        sales(token, showtime);
+        sales_file(token, showtime, FileFormat::Csv);
+        guests(token, showtime);
+        guests_file(token, showtime, FileFormat::Xlsx);
+    }
+
+    calls! {
+        cluster(token);
+        add_node(token, 4, "node4.internal:7000");
+        remove_node(token, 4, false);
+        remove_node(token, 4, true);
+        drain_node(token, 4, false);
+        drain_node(token, 4, true);
+        activate_node(token, 4);
+        rebalance(token);
+        transfer_leader(token, 1, 4);
+        health_live();
+        health_ready();
+        health_details();
+        token_keys();
+        pass_keys();
+        openapi();
+    }
+    arguments.take().iter().for_each(|printed| comparison.argument(printed));
+}
+
+/// Passes an argument on, and keeps it as `{:#?}` prints it.
+fn noted<T: Debug>(argument: T, arguments: &RefCell<BTreeSet<String>>) -> T {
+    arguments.borrow_mut().insert(format!("{argument:#?}"));
+    argument
+}
+
+fn shown<T: Debug>(result: Result<T, Error>) -> Result<String, Error> {
+    result.map(|read| format!("{read:#?}"))
+}

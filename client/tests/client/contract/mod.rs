@@ -1,0 +1,119 @@
+//! Compares all of the client with the OpenAPI document, in both directions.
+//!
+//! Every call of the client (`every_call`) is made against a server that records it (`recorder`). What it sends is
+//! checked against the document, and it gets answers that are made from the document (`schema`). `comparison` lists
+//! what differs. That list has to be [`EXCEPTIONS`], no more and no less.
+
+mod comparison;
+mod every_call;
+mod recorder;
+mod schema;
+
+use comparison::Comparison;
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+use std::path::Path;
+
+/// Where the client and the document differ on purpose: the reason, and the differences.
+const EXCEPTIONS: &[(&str, &[&str])] = &[
+    ("Streams are for browsers; the client polls.", &["no call for watchLine", "no call for watchSeats"]),
+    ("Metrics are text for Prometheus.", &["no call for getMetrics"]),
+    (
+        "OpenID Connect has libraries of its own.",
+        &["no call for authorize", "no call for authorizeByForm", "no call for exchangeCode", "no call for getIssuer"],
+    ),
+    (
+        "The compact forms say the same as the plain ones, for browsers.",
+        &["getSeatMap is never asked for another JSON form", "getSeats is never asked for another JSON form"],
+    ),
+    ("The client keeps no cache.", &["getDescription never gets If-None-Match", "getSeatMap never gets If-None-Match"]),
+    (
+        "The waitlist has no routes yet.",
+        &["join_waitlist is not described", "leave_waitlist is not described", "waitlist_entry is not described"],
+    ),
+    (
+        "These calls take no key, and their signatures are fixed. Giving something up twice does no harm.",
+        &[
+            "leaveLine never gets Idempotency-Key",
+            "releaseHold never gets Idempotency-Key",
+            "unblockSeats never gets Idempotency-Key",
+        ],
+    ),
+    (
+        "`PricedSeat` is fixed, and needs a price. Every category on sale has one; `SeatDetails` needs none.",
+        &["Hold fails if Seat.price is null", "Order fails if Seat.price is null", "Pass fails if Seat.price is null"],
+    ),
+    ("With `draft` the body is a `DraftInput`, which `create_draft` sends.", &["ShowtimeInput.draft is never sent"]),
+    ("`Payment` is fixed, and no payment needs a confirmation yet.", &["Payment::redirect_url is not described"]),
+];
+
+/// The OpenAPI document.
+fn described() -> Value {
+    let file = std::env::var("VESTIBULE_OPENAPI").expect("VESTIBULE_OPENAPI names a copy of /api/v1/openapi.json");
+    serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap()
+}
+
+#[tokio::test]
+async fn the_client_and_the_document_say_the_same() {
+    let (found, excepted) = (differences(&described()).await, excepted());
+    let new: Vec<_> = found.difference(&excepted).collect();
+    let needless: Vec<_> = excepted.difference(&found).collect();
+    assert!(new.is_empty() && needless.is_empty(), "differences: {new:#?}\nneedless exceptions: {needless:#?}");
+}
+
+#[tokio::test]
+async fn each_kind_of_difference_is_found() {
+    let mut document = described();
+    let paths = document["paths"].as_object_mut().unwrap();
+    let rebalance = paths.remove("/api/v1/admin/rebalance").unwrap();
+    paths.insert("/api/v1/admin/spread".to_owned(), rebalance);
+    let drafts = paths["/api/v1/drafts"]["get"]["parameters"].as_array_mut().unwrap();
+    drafts.push(json!({"name": "venue", "in": "query", "schema": {"type": "string"}}));
+    let schemas = &mut document["components"]["schemas"];
+    // `Order` keeps unknown members in `extra`, which does not count as knowing them.
+    schemas["Order"]["properties"]["note"] = json!({"type": "string"});
+    schemas["Link"]["required"] = json!(["expiresAt"]);
+    schemas["Receipt"]["properties"].as_object_mut().unwrap().remove("place");
+    schemas["NodeState"]["enum"].as_array_mut().unwrap().push(json!("asleep"));
+    schemas["OrderInput"]["properties"]["phone"] = json!({"type": "string"});
+    schemas["AreaChange"]["required"] = json!(["area", "capacity"]);
+    schemas["OrderChange"]["properties"].as_object_mut().unwrap().remove("name");
+
+    let found: Vec<_> = differences(&document).await.difference(&excepted()).cloned().collect();
+    expect_test::expect![[r#"
+        Link fails if Link.url is absent
+        Node.state is not known as "asleep"
+        Order.note is not known
+        OrderChange.email is never sent
+        OrderInput.phone is never sent
+        Receipt::place is not described
+        WantedNode.state is not known as "asleep"
+        change_area is refused: AreaChange.capacity is missing
+        change_order is refused: there is no OrderChange.name
+        listDrafts never gets venue
+        no call for rebalance
+        rebalance is not described"#]].assert_eq(&found.join("\n"));
+}
+
+/// Everything in which the client and the document differ.
+async fn differences(document: &Value) -> BTreeSet<String> {
+    let mut comparison = Comparison::new(document).await;
+    every_call::make(&mut comparison).await;
+    comparison.finish(&public_calls(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src")))
+}
+
+fn excepted() -> BTreeSet<String> {
+    EXCEPTIONS.iter().flat_map(|(_, differences)| *differences).map(ToString::to_string).collect()
+}
+
+/// The names of all calls in the source of the client, so that none is missing from `every_call`.
+fn public_calls(path: &Path) -> Vec<String> {
+    if path.ends_with("rush") {
+        return Vec::new();
+    }
+    if path.is_dir() {
+        return path.read_dir().unwrap().flat_map(|entry| public_calls(&entry.unwrap().path())).collect();
+    }
+    let source = std::fs::read_to_string(path).unwrap();
+    source.split("pub async fn ").skip(1).map(|rest| rest.split(['(', '<']).next().unwrap().to_owned()).collect()
+}
