@@ -85,6 +85,7 @@ pub struct SaleSettings {
     /// The public randomness that goes into its draw.
     pub beacon: Option<Beacon>,
     /// Until this many hours before the show, wheelchair spaces and companion seats are only for people who need them.
+    /// `None` if anybody may take them, or if the venue has none.
     pub accessible_opens_hours: Option<u32>,
     /// Whether `max_seats_per_buyer` also holds for all orders with one e-mail address together.
     #[serde(default)]

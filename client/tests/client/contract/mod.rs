@@ -92,7 +92,8 @@ async fn each_kind_of_difference_is_found() {
         change_order is refused: there is no OrderChange.name
         listDrafts never gets venue
         no call for rebalance
-        rebalance is not described"#]].assert_eq(&found.join("\n"));
+        rebalance is not described"#]]
+    .assert_eq(&found.join("\n"));
 }
 
 /// Everything in which the client and the document differ.
