@@ -46,7 +46,7 @@ pub struct RushArgs {
 }
 
 impl RushArgs {
-    /// The options for [`run`].
+    /// The options for [`run`](super::run).
     pub fn options(&self) -> RushOptions {
         RushOptions {
             buyers: self.buyers,
