@@ -1,0 +1,306 @@
+//! Sends commands and queries, and tells apart why they fail.
+
+use super::error::{CallError, Unanswered};
+use super::silence::{Asked, Party, Silences, look_for};
+use crate::admin::AdminError;
+use crate::succession::{Inheritance, inherit};
+use crate::{Cluster, Consistency, NodeReach, Position, ProposeError, QueryError, WatchError};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
+use tokio::time::Instant;
+use vestibule_engine::{
+    Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, EventRecord, GroupId, Outcome, Refusal,
+    RequestId, Sequence, Shard, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, StateMachine,
+};
+
+/// Typed calls to a cluster. Cheap to clone.
+#[derive(Clone)]
+pub struct ClusterCalls {
+    cluster: Arc<dyn Cluster>,
+    counter: Arc<dyn CallCounter>,
+    silences: Arc<Silences>,
+    write_patience: Duration,
+    read_patience: Duration,
+    /// See [`directory_index`](Self::directory_index).
+    directory_index: Arc<AtomicU64>,
+}
+
+/// Hears of every call, for metrics. `()` counts nothing.
+pub trait CallCounter: Send + Sync + 'static {
+    /// A command has ended like this.
+    fn proposed(&self, _result: Result<&Applied, &CallError>) {}
+
+    /// A query has ended.
+    fn queried(&self, _is_answered: bool) {}
+}
+
+impl CallCounter for () {}
+
+/// A command that was carried out, or refused.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Applied {
+    /// What the engine replied.
+    pub result: Result<Outcome, Refusal>,
+    /// Whether this is the remembered answer to an earlier command of the same request id.
+    pub replayed: bool,
+    /// Where in the log it was applied.
+    pub position: Position,
+}
+
+impl Applied {
+    /// The outcome, with a refusal as an error.
+    pub fn outcome(self) -> Result<Outcome, CallError> {
+        self.result.map_err(|refusal| CallError::Refused { refusal, replayed: self.replayed })
+    }
+}
+
+impl ClusterCalls {
+    /// A command may take `write_patience` to find the leader and get its answer, and a query `read_patience`.
+    pub fn new(
+        cluster: Arc<dyn Cluster>,
+        counter: Arc<dyn CallCounter>,
+        write_patience: Duration,
+        read_patience: Duration,
+    ) -> Self {
+        let (silences, directory_index) = (Arc::default(), Arc::default());
+        Self { cluster, counter, silences, write_patience, read_patience, directory_index }
+    }
+
+    /// The nodes of the cluster, as they are seen from here.
+    pub fn nodes(&self) -> Vec<NodeReach> {
+        self.cluster.nodes()
+    }
+
+    /// How many groups give no answer.
+    pub fn groups_silent(&self) -> usize {
+        self.silences.groups()
+    }
+
+    /// Whether no replica of a group answers queries.
+    pub fn is_silent(&self, group: GroupId) -> bool {
+        self.silences.overdue((group, Asked::Replica), self.read_patience).is_some()
+    }
+
+    /// Waits until no replica of a group answers queries.
+    pub async fn falls_silent(&self, group: GroupId) {
+        self.silences.begins((group, Asked::Replica)).await;
+    }
+
+    /// Refuses a request that would wait in vain, since the group has not answered others for as long.
+    fn check_silence(
+        &self,
+        party: Party,
+        patience: Duration,
+        error: fn(Unanswered) -> CallError,
+    ) -> Result<(), CallError> {
+        let Some(silent) = self.silences.overdue(party, patience) else { return Ok(()) };
+        let why = format!("group {} has given no answer for {} s", party.0, silent.as_secs());
+        Err(self.explained(error(Unanswered { why, silent_for: Some(silent) })))
+    }
+
+    /// Notes that a request that began at `begun` got no answer.
+    fn note_silence(&self, party: Party, begun: Instant, patience: Duration) {
+        if self.silences.unanswered(party, begun, patience) {
+            let (cluster, silences) = (Arc::downgrade(&self.cluster), Arc::downgrade(&self.silences));
+            tokio::spawn(look_for(party, begun, cluster, silences, self.read_patience));
+        }
+    }
+
+    /// Has a shard group apply a command.
+    pub async fn shard(&self, group: GroupId, request: RequestId, command: ShardCommand) -> Result<Applied, CallError> {
+        self.propose::<Shard>(group, Some(request), command).await
+    }
+
+    /// The same for a command that may be applied twice: no answer to it has to be remembered.
+    pub async fn tell_shard(&self, group: GroupId, command: ShardCommand) -> Result<Applied, CallError> {
+        self.propose::<Shard>(group, None, command).await
+    }
+
+    /// Has the directory apply a command.
+    pub async fn directory(&self, request: RequestId, command: DirectoryCommand) -> Result<Applied, CallError> {
+        let applied = self.propose::<Directory>(GroupId::DIRECTORY, Some(request), command).await?;
+        self.directory_index.fetch_max(applied.position.index, Ordering::Relaxed);
+        Ok(applied)
+    }
+
+    /// The log index of the last command that was sent through here to the directory, 0 before the first.
+    pub fn directory_index(&self) -> u64 {
+        self.directory_index.load(Ordering::Relaxed)
+    }
+
+    /// If no node can be reached, the error says so: that explains more than a missing answer.
+    pub(super) fn explained(&self, mut error: CallError) -> CallError {
+        if let CallError::NoLeader(unanswered) | CallError::Unavailable(unanswered) = &mut error
+            && let Some(why) = self.isolation()
+        {
+            unanswered.why = why;
+        }
+        error
+    }
+
+    /// Why no node can be reached, without addresses, since everybody may read it. `None` while a node is reachable.
+    pub fn isolation(&self) -> Option<String> {
+        self.cluster.isolation().map(|isolation| isolation.without_addresses())
+    }
+
+    async fn propose<M: StateMachine>(
+        &self,
+        group: GroupId,
+        request: Option<RequestId>,
+        command: M::Command,
+    ) -> Result<Applied, CallError> {
+        let envelope = Envelope { request, command };
+        let party = (group, Asked::Leader);
+        self.check_silence(party, self.write_patience, CallError::NoLeader)
+            .inspect_err(|error| self.counter.proposed(Err(error)))?;
+        let begun = Instant::now();
+        let result = match self.cluster.propose::<M>(group, &envelope, self.write_patience).await {
+            Ok((reply, position)) => {
+                self.silences.answered(party, position.index);
+                Ok(Applied { result: reply.result, replayed: reply.replayed, position })
+            }
+            Err(error) => {
+                match error {
+                    ProposeError::NoLeader(_) | ProposeError::UnknownOutcome(_) => {
+                        self.note_silence(party, begun, self.write_patience);
+                    }
+                    _ => self.silences.answered(party, 0),
+                }
+                Err(match error {
+                    ProposeError::Malformed(_) if M::needs(&envelope.command).group > 1 => CallError::Upgrading,
+                    error => self.explained(CallError::of_command(group, error)),
+                })
+            }
+        };
+        self.counter.proposed(result.as_ref());
+        result
+    }
+
+    /// Asks a shard group.
+    pub async fn ask_shard(
+        &self,
+        group: GroupId,
+        query: &ShardQuery,
+        consistency: Consistency,
+    ) -> Result<(ShardAnswer, Position), CallError> {
+        self.ask::<Shard>(group, query, consistency).await
+    }
+
+    /// Asks the directory.
+    pub async fn ask_directory(
+        &self,
+        query: &DirectoryQuery,
+        consistency: Consistency,
+    ) -> Result<DirectoryAnswer, CallError> {
+        Ok(self.ask::<Directory>(GroupId::DIRECTORY, query, consistency).await?.0)
+    }
+
+    async fn ask<M: StateMachine>(
+        &self,
+        group: GroupId,
+        query: &M::Query,
+        consistency: Consistency,
+    ) -> Result<(M::Answer, Position), CallError> {
+        self.query::<M>(group, query, consistency).await?.map_err(|error| self.explained(error.into()))
+    }
+
+    /// Sends a query. Fails at once if nobody has answered such queries for long.
+    pub(super) async fn query<M: StateMachine>(
+        &self,
+        group: GroupId,
+        query: &M::Query,
+        consistency: Consistency,
+    ) -> Result<Result<(M::Answer, Position), QueryError>, CallError> {
+        let (asked, index) = match consistency {
+            Consistency::Linearizable => (Asked::Leader, 0),
+            Consistency::AppliedMin(index) => (Asked::Replica, index),
+        };
+        let (party, begun) = ((group, asked), Instant::now());
+        self.check_silence(party, self.read_patience, CallError::Unavailable)
+            .inspect_err(|_| self.counter.queried(false))?;
+        let answer = self.cluster.query::<M>(group, query, consistency, self.read_patience).await;
+        self.counter.queried(answer.is_ok());
+        match &answer {
+            Ok((_, position)) => self.silences.answered(party, position.index),
+            Err(QueryError::Malformed(_)) => self.silences.answered(party, 0),
+            // A caller may have asked for an index that the group never reached.
+            Err(QueryError::Unavailable(_)) if self.silences.has_reached(party, index) => {
+                self.note_silence(party, begun, self.read_patience);
+            }
+            Err(QueryError::Unavailable(_)) => {}
+        }
+        Ok(answer)
+    }
+
+    /// Sends a query that nodes of older versions do not know. `None` if such a node answers.
+    pub(super) async fn ask_newer<M: StateMachine>(
+        &self,
+        group: GroupId,
+        query: &M::Query,
+        consistency: Consistency,
+    ) -> Result<Option<M::Answer>, CallError> {
+        match self.query::<M>(group, query, consistency).await? {
+            Ok((answer, _)) => Ok(Some(answer)),
+            Err(QueryError::Malformed(_)) => Ok(None),
+            Err(error) => Err(self.explained(error.into())),
+        }
+    }
+
+    /// Ends the sales that a new showtime replaces, and finds out what it takes over.
+    pub async fn inherit(&self, showtime: ShowtimeId) -> Result<Inheritance, CallError> {
+        inherit(&*self.cluster, showtime, self.write_patience).await.map_err(|error| match error {
+            AdminError::Refused(refusal) => CallError::Refused { refusal, replayed: false },
+            AdminError::NotProposed(error) => self.explained(CallError::of_command(showtime.group(), error)),
+            AdminError::NotRead(error) => self.explained(error.into()),
+            other => CallError::Bug(format!("taking over a sale gave: {other}")),
+        })
+    }
+
+    /// What `pick` finds in the answer of any replica that has applied `index`, and the position of that answer. A
+    /// replica that lags may not know it yet, so if nothing is found, the query is repeated as of now.
+    pub async fn find_in_shard<T>(
+        &self,
+        group: GroupId,
+        query: &ShardQuery,
+        index: u64,
+        pick: impl Fn(ShardAnswer) -> Option<T>,
+    ) -> Result<Option<(T, Position)>, CallError> {
+        self.find::<Shard, T>(group, query, index, pick).await
+    }
+
+    /// The same for the directory.
+    pub async fn find_in_directory<T>(
+        &self,
+        query: &DirectoryQuery,
+        pick: impl Fn(DirectoryAnswer) -> Option<T>,
+    ) -> Result<Option<(T, Position)>, CallError> {
+        self.find::<Directory, T>(GroupId::DIRECTORY, query, 0, pick).await
+    }
+
+    async fn find<M: StateMachine, T>(
+        &self,
+        group: GroupId,
+        query: &M::Query,
+        index: u64,
+        pick: impl Fn(M::Answer) -> Option<T>,
+    ) -> Result<Option<(T, Position)>, CallError> {
+        for consistency in [Consistency::AppliedMin(index), Consistency::Linearizable] {
+            let (answer, position) = self.ask::<M>(group, query, consistency).await?;
+            if let Some(found) = pick(answer) {
+                return Ok(Some((found, position)));
+            }
+        }
+        Ok(None)
+    }
+
+    /// The events of a group from `from` on.
+    pub fn watch(
+        &self,
+        group: GroupId,
+        from: Sequence,
+    ) -> futures::stream::BoxStream<'static, Result<EventRecord, WatchError>> {
+        self.cluster.watch(group, from)
+    }
+}
