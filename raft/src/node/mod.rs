@@ -1,6 +1,7 @@
 //! A node: starts and connects the log, the checkpoints, the groups and the services. No other part knows all of them.
 
 mod formation;
+mod incoming;
 pub mod inspect;
 pub mod metrics;
 mod registration;
@@ -25,6 +26,7 @@ use crate::host::step_down::{self, StepDown};
 use crate::host::unsettled::{self, Settling, Unsettled};
 use crate::instruments::{Instruments, TimedStore};
 use crate::node::formation::form_directory;
+use crate::node::incoming::{Incoming, erased};
 use crate::node::metrics::{Measured, NodeMetrics};
 use crate::node::registration::register;
 use crate::peers::Peers;
@@ -115,6 +117,27 @@ impl Node {
         I: Stream<Item = io::Result<S>> + Send + 'static,
         S: AsyncRead + AsyncWrite + Connected + Unpin + Send + 'static,
     {
+        Self::boxed(meter, version, config, seams, erased(incoming)).await
+    }
+
+    /// An `async fn` is compiled in the crate that awaits it. Behind this box that is this crate, once.
+    fn boxed(
+        meter: Arc<dyn MemoryMeter>,
+        version: Version,
+        config: NodeConfig,
+        seams: NodeSeams,
+        incoming: Incoming,
+    ) -> BoxFuture<'static, Result<Self, StartError>> {
+        Box::pin(Self::open(meter, version, config, seams, incoming))
+    }
+
+    async fn open(
+        meter: Arc<dyn MemoryMeter>,
+        version: Version,
+        config: NodeConfig,
+        seams: NodeSeams,
+        incoming: Incoming,
+    ) -> Result<Self, StartError> {
         let Version { level: program_level, client_memory } = version;
         config.check()?;
         let raft_config = config.raft_config()?;
@@ -253,17 +276,13 @@ impl Node {
 }
 
 /// Starts everything that runs beside the groups. Returns the task that serves calls.
-fn start_parts<I, S>(
+fn start_parts(
     config: &NodeConfig,
     replicas: &Replicas,
     client_memory: Duration,
     connector: Arc<dyn Connector>,
-    incoming: I,
-) -> Server
-where
-    I: Stream<Item = io::Result<S>> + Send + 'static,
-    S: AsyncRead + AsyncWrite + Connected + Unpin + Send + 'static,
-{
+    incoming: Incoming,
+) -> Server {
     let Replicas { wal, checkpoints, peers, unsettled, groups, transitions, shared, memory, stop, fail, .. } =
         replicas.clone();
     let Shared { node, timing, clock, clock_watch, instruments, .. } = shared;
@@ -340,18 +359,14 @@ fn supervise(fail: watch::Sender<Option<String>>, name: &'static str, task: BoxF
     });
 }
 
-fn serve<I, S>(
+fn serve(
     config: &NodeConfig,
     replicas: &Replicas,
     client_memory: Duration,
     heartbeats: Arc<Heartbeats>,
     obstacles: watch::Receiver<Vec<String>>,
-    incoming: I,
-) -> Server
-where
-    I: Stream<Item = io::Result<S>> + Send + 'static,
-    S: AsyncRead + AsyncWrite + Connected + Unpin + Send + 'static,
-{
+    incoming: Incoming,
+) -> Server {
     let tls = config.tls.clone();
     let guard = Guard::new(tls.as_ref());
     let consensus = ConsensusServer::new(ConsensusService {

@@ -1,12 +1,10 @@
 //! The feed of a group's events, with readers that are slow or start too late.
 
-mod support;
-
+use crate::support::{GROUPS, PATIENCE, World, create, eventually};
 use futures::{StreamExt, TryStreamExt};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-use support::{GROUPS, PATIENCE, World, create, eventually};
 use tonic::Code;
 use tonic::transport::Endpoint;
 use vestibule_cluster::{Cluster, Consistency, WatchError};

@@ -1,10 +1,8 @@
 //! Quiescent groups: they send nothing, and wake when needed.
 
-mod support;
-
+use crate::support::{GROUPS, PATIENCE, World, create, eventually};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
-use support::{GROUPS, PATIENCE, World, create, eventually};
 use tokio::time::Instant;
 use vestibule_cluster::{Cluster, Consistency};
 use vestibule_engine::{Directory, DirectoryQuery, GroupId};

@@ -1,7 +1,5 @@
 //! A cluster in one process, with real sockets and files.
 
-#![allow(dead_code, reason = "each test file uses what it needs of it")]
-
 mod slow_disk;
 
 use slow_disk::{Delay, Room, SlowDisk};

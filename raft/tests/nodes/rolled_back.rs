@@ -1,8 +1,7 @@
 //! Nodes whose data went back in time: an old copy was restored, or the machine was rolled back.
 
-mod support;
-
-use support::{World, copy, create, eventually};
+use crate::support;
+use crate::support::{World, copy, create, eventually};
 use vestibule_engine::GroupId;
 use vestibule_raft::data;
 

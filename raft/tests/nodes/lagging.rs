@@ -1,12 +1,10 @@
 //! A follower that was away for long catches up from the log, as long as it has the entries.
 
-mod support;
-
+use crate::support::{PATIENCE, World, create, eventually, figure};
 use futures::FutureExt;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
-use support::{PATIENCE, World, create, eventually, figure};
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster};
 use vestibule_engine::{Directory, DirectoryQuery, GroupId};
 use vestibule_raft::node::Node;
@@ -96,7 +94,8 @@ async fn a_replica_that_hears_of_no_leader_soon_answers_nothing() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_replica_that_catches_up_is_neither_read_from_nor_ready() {
+#[ignore = "long: just long"]
+async fn long_a_replica_that_catches_up_is_neither_read_from_nor_ready() {
     let mut world = World::tuned(3, |config| config.snapshot_entries = 1_000_000).await;
     let cluster = world.client_of_all();
     assert!(create(&*cluster, 1).await.result.is_ok());

@@ -1,11 +1,9 @@
 //! Calls that are cancelled do not disturb other calls on the same connection, which all groups share.
 
-mod support;
-
+use crate::support::{PATIENCE, World, create};
 use futures::future::join_all;
 use std::sync::{Arc, mpsc};
 use std::time::Duration;
-use support::{PATIENCE, World, create};
 use tokio::time::timeout;
 use tonic::Request;
 use vestibule_cluster::GrpcCluster;

@@ -1,11 +1,9 @@
 //! The last frame of a log is incomplete: it was either being written when the node died, or is damaged. It is cut off,
 //! and the node takes part in no election until it is settled what the frame may have held.
 
-mod support;
-
+use crate::support::{World, copy, create, eventually};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
-use support::{World, copy, create, eventually};
 use vestibule_engine::GroupId;
 
 /// The offset of the first frame in a segment, and the bytes that every frame starts with.

@@ -1,14 +1,13 @@
 //! A follower whose disk is full does not disturb the others, and does not stop.
 
-mod support;
-
+use crate::support::{World, create, eventually, figure};
 use futures::FutureExt;
 use std::sync::atomic::Ordering;
-use support::{World, create, eventually, figure};
 use vestibule_engine::GroupId;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_follower_without_room_for_its_log_waits_for_room() {
+#[ignore = "long: just long"]
+async fn long_a_follower_without_room_for_its_log_waits_for_room() {
     let world = World::tuned(3, |config| {
         (config.wal.segment_len, config.wal.ballast_len) = (16 << 10, 32 << 10);
     })

@@ -1,15 +1,14 @@
 //! A row in one group's checkpoint is damaged: that checkpoint is rebuilt, and those of other groups stay.
 
-mod support;
-
+use crate::support::{World, create, eventually};
 use std::time::Duration;
-use support::{World, create, eventually};
 use vestibule_engine::GroupId;
 use vestibule_raft::seams::CheckpointStore;
 use vestibule_raft::seams::sled_store::SledStore;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_damaged_checkpoint_of_one_group_costs_the_others_nothing() {
+#[ignore = "long: just long"]
+async fn long_a_damaged_checkpoint_of_one_group_costs_the_others_nothing() {
     let mut world = World::of(3).await;
     let cluster = world.client_of_all();
     // Long enough for the log to be purged, so that the node could not rebuild the directory's checkpoint alone.

@@ -1,11 +1,9 @@
 //! Three nodes in one process, with real sockets and files.
 
-mod support;
-
+use crate::support::{GROUPS, PATIENCE, World, create, eventually, figure, try_create};
 use futures::future::join_all;
 use futures::{StreamExt, TryStreamExt};
 use std::sync::atomic::Ordering;
-use support::{GROUPS, PATIENCE, World, create, eventually, figure, try_create};
 use vestibule_cluster::{Cluster, Consistency, ProposeError};
 use vestibule_engine::{
     CreateOrganisation, Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, GroupId, RequestId,

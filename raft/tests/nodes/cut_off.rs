@@ -1,11 +1,9 @@
 //! A client that does not reach the leader of a group goes through the other nodes.
 
-mod support;
-
+use crate::support::{World, create, eventually, figure};
 use std::io;
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
-use support::{World, create, eventually, figure};
 use tonic::transport::Channel;
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster};
 use vestibule_engine::{Directory, DirectoryQuery, GroupId};

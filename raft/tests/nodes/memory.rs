@@ -1,10 +1,8 @@
 //! Nodes that run short of memory: nothing new is taken in that stays for good, and what is on sale sells on.
 
-mod support;
-
+use crate::support::{PATIENCE, World, eventually, figure};
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
-use support::{PATIENCE, World, eventually, figure};
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster, ProposeError};
 use vestibule_engine::{
     CreateEvent, CreateOrganisation, CreateVenue, Currency, Directory, DirectoryAnswer, DirectoryCommand,

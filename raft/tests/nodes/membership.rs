@@ -1,11 +1,9 @@
 //! Nodes join and leave a running cluster.
 
-mod support;
-
+use crate::support::{GROUPS, PATIENCE, World, create, eventually, figure};
 use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
-use support::{GROUPS, PATIENCE, World, create, eventually, figure};
 use vestibule_cluster::admin::AdminError;
 use vestibule_cluster::{Cluster, Consistency};
 use vestibule_engine::{
@@ -96,7 +94,8 @@ async fn a_node_joins_takes_its_share_and_replaces_one_that_leaves() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_founder_that_never_comes_keeps_nothing_from_being_formed() {
+#[ignore = "long: just long"]
+async fn long_a_founder_that_never_comes_keeps_nothing_from_being_formed() {
     let world = World::without(5, &[2]).await;
     settled(&world).await;
     assert_eq!(voters(&world, GroupId::DIRECTORY).await.expect("it is led").len(), 3);
@@ -105,7 +104,8 @@ async fn a_founder_that_never_comes_keeps_nothing_from_being_formed() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_node_that_is_added_takes_the_place_of_a_founder_that_never_comes() {
+#[ignore = "long: just long"]
+async fn long_a_node_that_is_added_takes_the_place_of_a_founder_that_never_comes() {
     let mut world = World::without(3, &[2]).await;
     settled(&world).await;
     world.join(4).await;
@@ -251,7 +251,8 @@ async fn a_node_of_another_cluster_is_not_let_in() {
 
 /// Seed 16 of the simulator: the node's controller knew no address to send its decisions to.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_node_that_was_started_without_others_can_lead_the_directory() {
+#[ignore = "long: just long"]
+async fn long_a_node_that_was_started_without_others_can_lead_the_directory() {
     let mut world = World::of(3).await;
     settled(&world).await;
     world.wait_to_be_added(4).await;

@@ -1,12 +1,10 @@
 //! A node with a slow disk does not slow down the others.
 
-mod support;
-
+use crate::support::{World, create, eventually};
 use futures::FutureExt;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
-use support::{World, create, eventually};
 use vestibule_cluster::Cluster;
 use vestibule_engine::GroupId;
 use vestibule_raft::node::Node;
@@ -44,7 +42,8 @@ async fn catches_up(world: &World, node: u64, with: u64) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_slow_disk_on_one_follower_does_not_slow_commits() {
+#[ignore = "long: just long"]
+async fn long_a_slow_disk_on_one_follower_does_not_slow_commits() {
     let world = World::of(3).await;
     let cluster = world.client_of_all();
     assert!(create(&*cluster, 0).await.result.is_ok());
@@ -106,7 +105,8 @@ fn load(world: &World, first: u128) -> (Arc<AtomicBool>, Vec<tokio::task::JoinHa
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_slow_disk_under_steady_load_starves_no_checkpoint() {
+#[ignore = "long: just long"]
+async fn long_a_slow_disk_under_steady_load_starves_no_checkpoint() {
     const SLOWER: Duration = Duration::from_millis(100);
     const ROUNDS: u64 = 4;
     let world = World::of(3).await;
@@ -145,7 +145,8 @@ async fn a_slow_disk_under_steady_load_starves_no_checkpoint() {
 /// openraft does not purge entries that it is still sending. So a member that answers, however slowly, could keep the
 /// log for ever.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_leaders_log_does_not_grow_for_a_follower_that_cannot_keep_up() {
+#[ignore = "long: just long"]
+async fn long_the_leaders_log_does_not_grow_for_a_follower_that_cannot_keep_up() {
     const SEGMENT_LEN: u64 = 16 << 10;
     /// How many segments a follower may be behind before it gets a snapshot instead.
     const SEGMENTS_MAX: u64 = 16;
