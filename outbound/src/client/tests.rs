@@ -1,0 +1,119 @@
+//! Calls to a server of the test's own, on this machine.
+
+use super::*;
+use rustls::ServerConfig;
+use rustls::pki_types::PrivateKeyDer;
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+use tokio::net::TcpListener;
+use tokio::sync::mpsc;
+use tokio_rustls::TlsAcceptor;
+
+/// A server for `localhost` that gives the same answer to all, and keeps the connection open.
+struct Server {
+    url: String,
+    roots: RootCertStore,
+    /// What came on each connection; nothing if the handshake failed.
+    requests: mpsc::Receiver<String>,
+}
+
+async fn server(answer: impl Into<String>) -> Server {
+    let made = rcgen::generate_simple_self_signed(["localhost".to_owned()]).unwrap();
+    let mut roots = RootCertStore::empty();
+    roots.add(made.cert.der().clone()).unwrap();
+    let key = PrivateKeyDer::Pkcs8(made.signing_key.serialize_der().into());
+    let tls =
+        ServerConfig::builder().with_no_client_auth().with_single_cert(vec![made.cert.der().clone()], key).unwrap();
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("https://localhost:{}/hook", listener.local_addr().unwrap().port());
+    let (acceptor, answer, (came, requests)) = (TlsAcceptor::from(Arc::new(tls)), answer.into(), mpsc::channel(16));
+    tokio::spawn(async move {
+        let mut open = Vec::new();
+        while let Ok((socket, _)) = listener.accept().await {
+            let mut request = vec![0; 4_096];
+            let Ok(mut stream) = acceptor.accept(socket).await else {
+                came.send(String::new()).await.unwrap();
+                continue;
+            };
+            let len = stream.read(&mut request).await.unwrap();
+            came.send(String::from_utf8_lossy(&request[..len]).into_owned()).await.unwrap();
+            // A client that has read enough closes the connection.
+            let _ = stream.write_all(answer.as_bytes()).await;
+            let _ = stream.flush().await;
+            open.push(stream);
+        }
+    });
+    Server { url, roots, requests }
+}
+
+fn ok(len: usize) -> String {
+    format!("HTTP/1.1 200 OK\r\ncontent-length: {len}\r\n\r\n{}", "a".repeat(len))
+}
+
+impl Server {
+    /// Fetches it for an organiser, as if this machine were public.
+    async fn get(&self) -> Result<Answer, OutboundError> {
+        Outbound::trusting(self.roots.clone(), |_| true).get(&Address::of_organiser(&self.url).unwrap()).await
+    }
+}
+
+#[tokio::test]
+async fn a_request_arrives_with_its_headers_and_its_body() {
+    let mut server = server(ok(2)).await;
+    let headers = HeaderMap::from_iter([(http::header::AUTHORIZATION, "Bearer 1".parse().unwrap())]);
+    let (client, address) =
+        (Outbound::trusting(server.roots.clone(), is_public), Address::of_operator(&server.url).unwrap());
+    let answer = client.send(Method::POST, &address, headers, Bytes::from("{}")).await.unwrap();
+    assert_eq!((answer.status, &answer.body[..]), (200, &b"aa"[..]));
+    let request = server.requests.recv().await.unwrap();
+    assert!(
+        request.starts_with("POST /hook HTTP/1.1\r\nauthorization: Bearer 1\r\n") && request.ends_with("{}"),
+        "{request}"
+    );
+}
+
+#[tokio::test]
+async fn an_organiser_does_not_reach_this_machine_by_any_name() {
+    let mut server = server(ok(0)).await;
+    let client = Outbound::trusting(server.roots.clone(), is_public);
+    // Its connection stays open.
+    client.get(&Address::of_operator(&server.url).unwrap()).await.unwrap();
+    server.requests.recv().await.unwrap();
+    let call = async |host| client.get(&Address::of_organiser(&server.url.replace("localhost", host)).unwrap()).await;
+    assert_eq!(call("localhost").await.err(), Some(OutboundError::NotPublic));
+    // The system reads these as 127.0.0.1. They are no names that a certificate could have.
+    assert!(call("2130706433").await.is_err() && call("127.1").await.is_err());
+    assert!(server.requests.try_recv().is_err(), "nobody has connected");
+}
+
+#[tokio::test]
+async fn a_certificate_of_nobody_known_is_refused() {
+    let server = server(ok(0)).await;
+    let error = Outbound::new().get(&Address::of_operator(&server.url).unwrap()).await.unwrap_err();
+    assert!(error.to_string().contains("certificate"), "{error}");
+}
+
+#[tokio::test]
+async fn a_redirect_is_an_answer() {
+    let server = server("HTTP/1.1 307 Temporary Redirect\r\nlocation: /other\r\ncontent-length: 0\r\n\r\n").await;
+    assert_eq!(server.get().await.unwrap().status, 307);
+}
+
+#[tokio::test]
+async fn no_more_is_read_than_the_bound() {
+    assert_eq!(server(ok(ANSWER_LEN_MAX)).await.get().await.unwrap().body.len(), ANSWER_LEN_MAX);
+    assert_eq!(server(ok(ANSWER_LEN_MAX + 1)).await.get().await.err(), Some(OutboundError::TooLong { status: 200 }));
+}
+
+#[tokio::test]
+async fn an_answer_that_does_not_end_is_given_up() {
+    let mut server = server("HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\na").await;
+    let (client, address) =
+        (Outbound::trusting(server.roots.clone(), is_public), Address::of_operator(&server.url).unwrap());
+    let began = tokio::time::Instant::now();
+    let skip = async {
+        server.requests.recv().await;
+        tokio::time::pause();
+    };
+    let (answer, ()) = tokio::join!(client.get(&address), skip);
+    assert_eq!((answer.err(), began.elapsed().as_secs()), (Some(OutboundError::TimedOut), PATIENCE.as_secs()));
+}

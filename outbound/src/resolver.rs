@@ -1,0 +1,43 @@
+//! Looks up a name, and checks what it stands for before anything connects to it.
+
+use hyper_util::client::legacy::connect::dns::Name;
+use std::error::Error;
+use std::net::{IpAddr, SocketAddr};
+use std::pin::Pin;
+use std::task::{Context, Poll};
+use std::vec;
+
+/// A name stands for a machine that may not be called.
+#[derive(Debug, thiserror::Error)]
+#[error("the name stands for a machine that is not public")]
+pub(crate) struct Barred;
+
+/// Gives the connector the addresses of a name, if all of them are allowed. The connector uses these and looks up nothing
+/// itself, so a name cannot stand for something else between the check and the connection.
+#[derive(Clone)]
+pub(crate) struct Resolver {
+    pub(crate) is_allowed: fn(IpAddr) -> bool,
+}
+
+impl tower::Service<Name> for Resolver {
+    type Response = vec::IntoIter<SocketAddr>;
+    type Error = Box<dyn Error + Send + Sync>;
+    type Future = Pin<Box<dyn Future<Output = Result<Self::Response, Self::Error>> + Send>>;
+
+    fn poll_ready(&mut self, _: &mut Context<'_>) -> Poll<Result<(), Self::Error>> {
+        Poll::Ready(Ok(()))
+    }
+
+    fn call(&mut self, name: Name) -> Self::Future {
+        let is_allowed = self.is_allowed;
+        Box::pin(async move {
+            // The connector sets the port.
+            let found: Vec<SocketAddr> = tokio::net::lookup_host((name.as_str(), 0)).await?.collect();
+            if found.iter().all(|address| is_allowed(address.ip())) {
+                Ok(found.into_iter())
+            } else {
+                Err(Barred.into())
+            }
+        })
+    }
+}
