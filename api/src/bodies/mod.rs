@@ -1,0 +1,26 @@
+//! The bodies of requests and responses, one file for each kind of resource.
+//!
+//! The comment of a type or a member is its description in the OpenAPI document.
+
+#![allow(missing_docs, reason = "a member whose name says it all has no description in the document")]
+
+pub mod auth;
+pub mod catalogue;
+pub mod cluster;
+pub mod compact_seat_map;
+pub mod drafts;
+pub mod draw;
+pub mod health;
+pub mod holds;
+pub mod kept_back;
+pub mod line;
+pub mod orders;
+pub mod passes;
+pub mod preview;
+pub mod reports;
+pub mod sale;
+pub mod seat_map;
+pub mod seating;
+pub mod seats;
+pub mod showtimes;
+pub mod venues;

@@ -1,0 +1,65 @@
+//! Seats and areas by their names, with their prices.
+
+use crate::money::MoneyBody;
+use serde::Serialize;
+use utoipa::ToSchema;
+use vestibule_engine::{CategoryId, Money, Places, SeatIndex, SeatMap};
+
+/// What gives the seats and areas of a showtime their names and prices.
+#[derive(Debug, Clone, Copy)]
+pub struct Seating<'a> {
+    pub map: &'a SeatMap,
+    pub index: &'a SeatIndex,
+    /// In the order of the map's categories.
+    pub prices: &'a [Money],
+}
+
+/// Seats and places with their prices.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct PlacesBody {
+    /// Numbered seats.
+    pub seats: Vec<SeatBody>,
+    /// Places without a seat number.
+    pub areas: Vec<AreaBody>,
+}
+
+/// A seat with its price.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct SeatBody {
+    /// The name that people say: `Stalls-C-12`. Of an area: its name.
+    pub id: String,
+    pub category: String,
+    pub price: Option<MoneyBody>,
+}
+
+/// Places in an area, with the price of one.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct AreaBody {
+    pub area: String,
+    pub quantity: u32,
+    pub category: String,
+    pub price: Option<MoneyBody>,
+}
+
+impl SeatBody {
+    /// A seat, or one place in the area of this name.
+    pub fn new(id: &str, category: CategoryId, seating: Seating<'_>) -> Self {
+        let name = seating.map.category(category).map(|category| category.name.clone()).unwrap_or_default();
+        let price = seating.prices.get(usize::from(category.0)).map(|&price| price.into());
+        Self { id: id.to_owned(), category: name, price }
+    }
+}
+
+impl PlacesBody {
+    pub fn new(places: &Places, seating: Seating<'_>) -> Self {
+        let seats = places.seats.iter().filter_map(|&seat| {
+            Some(SeatBody::new(seating.index.label(seat)?, seating.index.category(seat)?, seating))
+        });
+        let areas = places.areas.iter().filter_map(|&(id, quantity)| {
+            let area = seating.map.area(id)?;
+            let SeatBody { id, category, price } = SeatBody::new(&area.name, area.category, seating);
+            Some(AreaBody { area: id, quantity, category, price })
+        });
+        Self { seats: seats.collect(), areas: areas.collect() }
+    }
+}

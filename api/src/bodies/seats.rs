@@ -1,0 +1,83 @@
+//! Which seats of a showtime are free.
+
+use crate::words::{Hex, SeatStates};
+use serde::Serialize;
+use std::collections::BTreeMap;
+use utoipa::ToSchema;
+use vestibule_engine::{AreaCounts, SeatState, Sequence};
+
+/// The seats of a showtime by their names. Written by hand, since a venue is large and changes often: this is its schema.
+#[derive(ToSchema)]
+#[schema(rename_all = "camelCase")]
+pub struct SeatsBody {
+    pub showtime_id: String,
+    /// Names the history that `sequence` counts in.
+    #[schema(value_type = Hex)]
+    pub history: String,
+    /// The last event that this includes.
+    pub sequence: u64,
+    /// The event since which only changes are told. `null`: everything is.
+    pub since: Option<u64>,
+    pub counts: SeatCounts,
+    /// By name. With `since`, only those that changed.
+    #[schema(value_type = BTreeMap<String, SeatStates>)]
+    pub states: BTreeMap<String, SeatState>,
+    /// By name. With `since`, only those that changed.
+    pub areas: BTreeMap<String, AreaStates>,
+}
+
+/// The seats of a showtime by their numbers: all states, or only what changed.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct CompactSeats<'a> {
+    pub showtime_id: String,
+    /// The version of the map that the numbers are of.
+    pub seat_map_version: u32,
+    /// Names the history that `sequence` counts in.
+    #[schema(value_type = Hex)]
+    pub history: String,
+    /// The last event that this includes.
+    #[schema(value_type = u64)]
+    pub sequence: Sequence,
+    /// The event since which only changes are told. `null`: everything is.
+    #[schema(value_type = Option<u64>)]
+    pub since: Option<Sequence>,
+    pub counts: SeatCounts,
+    /// The states of all seats, base64 of two bits a seat.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub states: Option<String>,
+    /// In a body of changes: the ids of the changed seats, by their new state.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = BTreeMap<SeatStates, Vec<u32>>, nullable = false)]
+    pub changes: Option<BTreeMap<&'static str, Vec<u32>>>,
+    /// By name. With `since`, only those that changed.
+    #[schema(value_type = BTreeMap<String, AreaStates>)]
+    pub areas: BTreeMap<&'a str, AreaStates>,
+}
+
+/// How many seats are in each state.
+#[derive(Serialize, ToSchema)]
+pub struct SeatCounts {
+    pub available: u32,
+    pub held: u32,
+    pub sold: u32,
+    pub blocked: u32,
+}
+
+/// How many places of an area are in each state.
+#[derive(Serialize, ToSchema)]
+#[schema(as = AreaCounts)]
+pub struct AreaStates {
+    pub capacity: u32,
+    pub available: u32,
+    pub held: u32,
+    pub sold: u32,
+}
+
+impl From<&AreaCounts> for AreaStates {
+    fn from(counts: &AreaCounts) -> Self {
+        let AreaCounts { capacity, held, sold } = *counts;
+        Self { capacity, available: counts.available(), held, sold }
+    }
+}

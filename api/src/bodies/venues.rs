@@ -1,0 +1,119 @@
+//! Venues, and what there is to say of their plans.
+
+use serde::{Deserialize, Serialize};
+use serde_json::value::RawValue;
+use utoipa::ToSchema;
+use vestibule_engine::SeatMap;
+use vestibule_engine::plan::{ExtraArea, PlanProblems};
+
+/// The body of `POST /venues`.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct VenueInput {
+    #[schema(min_length = 1, max_length = 200)]
+    pub name: String,
+    #[schema(max_length = 200)]
+    pub city: String,
+    #[schema(max_length = 200)]
+    pub country: String,
+    /// A seating plan in JSON: zones, rows and seats. `POST /venues/preview` makes one of a seat list.
+    #[schema(value_type = Object)]
+    pub plan: Box<RawValue>,
+    /// Areas without numbered seats that the plan does not have.
+    #[serde(default)]
+    #[schema(value_type = Vec<AreaInput>)]
+    pub areas: Vec<ExtraArea>,
+    /// Such as `Europe/Vienna`. Times are shown in it.
+    #[serde(default, rename = "timeZone")]
+    pub time_zone: Option<String>,
+}
+
+/// An area without numbered seats.
+#[derive(ToSchema)]
+// The engine's type in the words of a schema.
+pub struct AreaInput {
+    pub name: String,
+    /// Places on sale.
+    #[schema(minimum = 1, maximum = 1000000)]
+    pub capacity: u32,
+    /// The name of one of the plan's categories.
+    pub category: String,
+}
+
+/// Something to say of a plan, for people.
+#[derive(Debug, Clone, Serialize, ToSchema)]
+pub struct PlanRemark {
+    /// Where in the plan or file.
+    pub place: String,
+    pub message: String,
+    pub severity: Severity,
+}
+
+/// Whether a plan can be used all the same.
+#[derive(Debug, Clone, Copy, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub enum Severity {
+    Error,
+    Warning,
+}
+
+/// What there is to say of a plan, for people.
+pub fn remarks(problems: &PlanProblems, severity: Severity) -> Vec<PlanRemark> {
+    let say =
+        |place: &str, message: &str| PlanRemark { place: place.to_owned(), message: message.to_owned(), severity };
+    let named = problems.named.iter().map(|problem| say(&problem.place, &problem.message));
+    named.chain((problems.more > 0).then(|| say("elsewhere", &format!("{} more", problems.more)))).collect()
+}
+
+/// An area of a venue that is on sale.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct AreaOnSale<'a> {
+    pub name: &'a str,
+    pub capacity: u32,
+    pub category: Option<&'a str>,
+}
+
+/// The areas of a map.
+pub fn areas_on_sale(map: &SeatMap) -> Vec<AreaOnSale<'_>> {
+    let category = |id| map.category(id).map(|category| category.name.as_str());
+    let areas = map.areas.iter();
+    areas
+        .map(|area| AreaOnSale { name: &area.name, capacity: area.capacity, category: category(area.category) })
+        .collect()
+}
+
+/// The answer to `POST /venues`.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct MadeVenue<'a> {
+    pub venue_id: String,
+    /// The version of its layout.
+    pub version: u32,
+    pub time_zone: Option<String>,
+    /// How many there are.
+    pub seats: usize,
+    pub areas: Vec<AreaOnSale<'a>>,
+    /// The price categories, by name.
+    pub categories: Vec<&'a str>,
+    /// What looks wrong in the plan.
+    pub warnings: Vec<PlanRemark>,
+}
+
+/// The answer to `GET /venues`.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct VenueList<'a> {
+    pub items: Vec<VenueBody<'a>>,
+    pub next_cursor: Option<String>,
+}
+
+/// A venue.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct VenueBody<'a> {
+    pub venue_id: String,
+    pub name: &'a str,
+    pub city: &'a str,
+    pub country: &'a str,
+    pub time_zone: Option<&'a str>,
+}

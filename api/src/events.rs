@@ -1,0 +1,225 @@
+//! Events as JSON, the same on feeds, in webhooks and on brokers.
+//!
+//! They carry ids, never names or addresses of people. An event of the engine that is not listed here is not told to the
+//! outside; a reader sees that as a gap in `sequence`, which counts all events of a group.
+
+use crate::bodies::draw::DrawnBody;
+use crate::hex::hex;
+use crate::since::Since;
+use crate::time::Time;
+use serde::Serialize;
+use vestibule_engine::{
+    Event, EventRecord, HoldId, Money, OrderId, PaymentId, Places, SeatId, SeatIndex, SeatMap, Sequence, UserId,
+};
+
+/// Who reads an event.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Audience {
+    /// The house to which the showtime belongs.
+    House,
+    /// Everybody. They learn of seats and lines, and nothing of buyers, holds, orders and money.
+    Public,
+}
+
+/// Something that has happened to a showtime.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct EventEnvelope<'a> {
+    /// `{history}-{sequence}`. Whoever gets an event twice knows it by this.
+    id: String,
+    sequence: Sequence,
+    r#type: &'static str,
+    at: Time,
+    showtime_id: String,
+    /// Its link in the hash chain of the showtime.
+    chain: String,
+    data: Data<'a>,
+}
+
+/// The facts of an event. Those that it does not have are left out.
+#[derive(Debug, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Data<'a> {
+    showtime_id: String,
+    #[serde(flatten)]
+    whose: Option<Whose>,
+    #[serde(flatten)]
+    places: Option<Named<'a>>,
+    /// Of a hold that has changed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    removed: Option<Named<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    expires_at: Option<Time>,
+    #[serde(flatten)]
+    line: Option<Line>,
+}
+
+/// What only the house is told.
+#[derive(Debug, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Whose {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    hold_id: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    order_id: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    payment_id: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    entry_id: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    user_id: Option<String>,
+    /// Of an order, in minor units.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    total: Option<i64>,
+    /// Of a payment, in minor units.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    amount: Option<i64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    currency: Option<String>,
+    /// Organisers write it for their own books.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    reason: Option<String>,
+}
+
+/// Seats and standing room, by the names that people say.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Named<'a> {
+    seat_ids: Vec<&'a str>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    areas: Vec<InArea<'a>>,
+}
+
+#[derive(Debug, Serialize)]
+struct InArea<'a> {
+    area: &'a str,
+    quantity: u32,
+}
+
+#[derive(Debug, Serialize)]
+#[serde(untagged, rename_all_fields = "camelCase")]
+enum Line {
+    /// The places in line that are called, both included.
+    Called { from: u64, to: u64 },
+    /// With the names that `GET …/queue/draw` has.
+    Drawn {
+        commitment: String,
+        entrants: u64,
+        merkle_root: String,
+        #[serde(flatten)]
+        drawn: DrawnBody,
+    },
+}
+
+impl<'a> EventEnvelope<'a> {
+    /// An event of a group with this `history`, as `audience` gets it; `None` if they do not. `map` and `index` are those of
+    /// its showtime.
+    pub fn of(
+        record: &EventRecord,
+        history: u64,
+        map: &'a SeatMap,
+        index: &'a SeatIndex,
+        audience: Audience,
+    ) -> Option<Self> {
+        let (showtime_id, kind) = (record.showtime?.to_string(), record.event.kind());
+        let is_public = audience == Audience::Public;
+        let mut data = data(&record.event, map, index)?;
+        if is_public {
+            data.whose = None;
+        }
+        data.showtime_id.clone_from(&showtime_id);
+        (!is_public || is_for_everybody(&record.event)).then(|| Self {
+            id: Since::new(history, record.sequence).to_string(),
+            sequence: record.sequence,
+            r#type: kind,
+            at: Time(record.at),
+            showtime_id,
+            chain: hex(&record.chain),
+            data,
+        })
+    }
+}
+
+/// Whether an event is about seats or the line.
+fn is_for_everybody(event: &Event) -> bool {
+    matches!(event.kind().split('.').next(), Some("inventory" | "queue"))
+}
+
+fn data<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> Option<Data<'a>> {
+    let labels = |seats: &[SeatId]| seats.iter().filter_map(|&seat| index.label(seat)).collect();
+    let named = |places: &Places| {
+        let areas =
+            places.areas.iter().filter_map(|&(area, quantity)| Some(InArea { area: &map.area(area)?.name, quantity }));
+        Named { seat_ids: labels(&places.seats), areas: areas.collect() }
+    };
+    let about = |whose: Whose, places: Option<Named<'a>>| Data { whose: Some(whose), places, ..Data::default() };
+    let because = |reason: &String| Whose { reason: Some(reason.clone()), ..Whose::default() };
+    let waiting = |entry: String, user: &UserId| Whose { entry_id: Some(entry), ..Whose::default() }.by(*user);
+    Some(match event {
+        Event::SeatsHeld { hold, user, places, expires_at } => {
+            Data { expires_at: Some(Time(*expires_at)), ..about(Whose::hold(*hold).by(*user), Some(named(places))) }
+        }
+        Event::HoldChanged { hold, user, added, removed } => {
+            Data { removed: Some(named(removed)), ..about(Whose::hold(*hold).by(*user), Some(named(added))) }
+        }
+        Event::HoldReleased { hold, places } | Event::HoldExpired { hold, places } => {
+            about(Whose::hold(*hold), Some(named(places)))
+        }
+        Event::SeatsPurchased { order, places } => about(Whose::order(*order), Some(named(places))),
+        Event::SeatsBlocked { seats, reason } => {
+            about(because(reason), Some(Named { seat_ids: labels(seats), areas: Vec::new() }))
+        }
+        Event::SeatsReleased { places, reason } => about(because(reason), Some(named(places))),
+        Event::OrderPlaced { order, user, places, total, .. }
+        | Event::OrderCompleted { order, user, places, total }
+        | Event::OrderCanceled { order, user, places, total }
+        | Event::OrderExpired { order, user, places, total } => {
+            let (total, currency) = (Some(total.amount), Some(total.currency.to_string()));
+            about(Whose { total, currency, ..Whose::order(*order).by(*user) }, Some(named(places)))
+        }
+        Event::PaymentSucceeded { order, payment, amount }
+        | Event::PaymentFailed { order, payment, amount }
+        | Event::PaymentRefunded { order, refund: payment, amount } => {
+            about(Whose::payment(*order, *payment, *amount), None)
+        }
+        Event::QueueOpened | Event::QueuePaused | Event::QueueResumed | Event::QueueClosed => Data::default(),
+        Event::QueueAdmitted { from, to, .. } => {
+            Data { line: Some(Line::Called { from: *from, to: *to }), ..Data::default() }
+        }
+        Event::DrawPublished(bundle) => {
+            let (commitment, merkle_root) = (hex(&bundle.commitment), hex(&bundle.merkle_root));
+            let line =
+                Line::Drawn { commitment, entrants: bundle.entrants, merkle_root, drawn: DrawnBody::from(&**bundle) };
+            Data { line: Some(line), ..Data::default() }
+        }
+        Event::WaitlistJoined { entry, user }
+        | Event::WaitlistAccepted { entry, user }
+        | Event::WaitlistExpired { entry, user } => about(waiting(entry.to_string(), user), None),
+        Event::WaitlistOffered { entry, user, places, .. } => {
+            about(waiting(entry.to_string(), user), Some(named(places)))
+        }
+        _ => return None,
+    })
+}
+
+impl Whose {
+    fn hold(hold: HoldId) -> Self {
+        Self { hold_id: Some(hold.to_string()), ..Self::default() }
+    }
+
+    fn order(order: OrderId) -> Self {
+        Self { order_id: Some(order.to_string()), ..Self::default() }
+    }
+
+    fn payment(order: OrderId, payment: PaymentId, money: Money) -> Self {
+        let (amount, currency) = (Some(money.amount), Some(money.currency.to_string()));
+        Self { payment_id: Some(payment.to_string()), amount, currency, ..Self::order(order) }
+    }
+
+    fn by(self, user: UserId) -> Self {
+        Self { user_id: Some(user.to_string()), ..self }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,29 @@
+//! Ids as they stand in paths.
+
+use crate::code::Code;
+
+/// An id that stands in paths.
+pub trait PathId {
+    /// The name of the path parameter.
+    const PARAM: &'static str;
+    /// The code of the problem if nothing has this id.
+    const ABSENT: Code;
+}
+
+macro_rules! named {
+    ($($id:ident: $param:literal, $absent:ident;)*) => {
+        $(impl PathId for vestibule_engine::$id {
+            const PARAM: &'static str = $param;
+            const ABSENT: Code = Code::$absent;
+        })*
+    };
+}
+
+named! {
+    ShowtimeId: "showtime", NoSuchShowtime;
+    TicketId: "ticket", NoSuchTicket;
+    HoldId: "hold", NoSuchHold;
+    OrderId: "order", NoSuchOrder;
+    VenueId: "venue", NoSuchVenue;
+    EventId: "event", NoSuchEvent;
+}

@@ -1,0 +1,25 @@
+//! The media types of bodies.
+
+/// What a body is, for `Content-Type`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Media {
+    /// JSON that has no other form.
+    Json,
+    /// Full JSON that has a compact form too.
+    FullJson,
+    /// The compact form of a layout.
+    CompactSeatMap,
+    /// The compact form of the seats of a showtime.
+    CompactSeats,
+}
+
+impl Media {
+    /// The name, for `Content-Type` and `Accept`.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Json | Self::FullJson => "application/json",
+            Self::CompactSeatMap => "application/vnd.vestibule.seatmap.compact+json",
+            Self::CompactSeats => "application/vnd.vestibule.seats.compact+json",
+        }
+    }
+}

@@ -1,0 +1,86 @@
+//! Money: an amount in minor units, and its currency.
+
+use iso_currency::Currency as Iso;
+use serde::{Deserialize, Deserializer, Serialize, de};
+use std::collections::{BTreeMap, BTreeSet};
+use utoipa::ToSchema;
+use vestibule_engine::{Currency, Money, SeatMap};
+
+/// Money in a response.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
+pub struct MoneyBody {
+    amount: i64,
+    currency: String,
+}
+
+impl From<Money> for MoneyBody {
+    fn from(money: Money) -> Self {
+        Self { amount: money.amount, currency: money.currency.to_string() }
+    }
+}
+
+/// Money in a request.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct MoneyInput {
+    /// In minor units: 12050 is 120.50 EUR.
+    amount: i64,
+    /// An ISO 4217 code, such as `EUR`.
+    #[serde(deserialize_with = "currency")]
+    #[schema(value_type = String, min_length = 3, max_length = 3)]
+    currency: Currency,
+}
+
+impl From<MoneyInput> for Money {
+    fn from(input: MoneyInput) -> Self {
+        Self { amount: input.amount, currency: input.currency }
+    }
+}
+
+/// Prices by category name.
+pub type Prices<T> = BTreeMap<String, T>;
+
+/// The prices of a request.
+pub fn amounts(prices: Prices<MoneyInput>) -> Prices<Money> {
+    prices.into_iter().map(|(category, price)| (category, price.into())).collect()
+}
+
+/// Prices in the order of a map's categories, by name.
+pub fn price_list(map: &SeatMap, prices: &[Money]) -> Prices<MoneyBody> {
+    let names = map.categories.iter().map(|category| category.name.clone());
+    names.zip(prices.iter().map(|&price| price.into())).collect()
+}
+
+/// The codes of the currencies in use, in alphabetical order. Without metals, funds and test codes.
+pub fn currencies() -> impl Iterator<Item = &'static str> {
+    let in_use = (0..1_000).filter_map(Iso::from_numeric).filter(|currency| is_in_use(*currency));
+    in_use.map(|currency| currency.code()).collect::<BTreeSet<_>>().into_iter()
+}
+
+fn is_in_use(currency: Iso) -> bool {
+    // The bolívar has two codes, and both are in use.
+    let is_over = currency.is_superseded().is_some() && currency != Iso::VES;
+    !(is_over || currency.is_fund() || currency.is_special())
+}
+
+/// Reads a currency that is in use.
+fn currency<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Currency, D::Error> {
+    let code = String::deserialize(deserializer)?;
+    let known = Currency::new(&code).filter(|_| Iso::from_code(&code).is_some_and(is_in_use));
+    known.ok_or_else(|| de::Error::custom("not the ISO 4217 code of a currency, such as EUR"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_currencies_that_people_pay_with_are_taken() {
+        let is_taken = |code: &str| {
+            serde_json::from_value::<MoneyInput>(serde_json::json!({"amount": 1, "currency": code})).is_ok()
+        };
+        "EUR JPY KWD XOF VES VED ZWG".split(' ').for_each(|code| assert!(is_taken(code), "{code}"));
+        "XXX XAU XTS CLF HRK eur EURO".split(' ').for_each(|code| assert!(!is_taken(code), "{code}"));
+        assert!(currencies().is_sorted());
+    }
+}

@@ -1,0 +1,246 @@
+//! What buyers do: see what is on, stand in line, hold seats, order and pay.
+
+use super::call::{Call, Group, JSON, call, number, text};
+use super::schemas::Schemas;
+use crate::bodies::catalogue::{EventList, EventWithShowtimes, SEARCH_LEN_MAX};
+use crate::bodies::compact_seat_map::CompactSeatMap;
+use crate::bodies::drafts::DraftBody;
+use crate::bodies::draw::{DrawBody, ReceiptBody};
+use crate::bodies::holds::{ChangeInput, HoldBody, HoldInput};
+use crate::bodies::line::{AdmissionGrant, LinkBody, StatusBody, TicketBody};
+use crate::bodies::orders::{OrderBody, OrderInput, PaidBody, PaymentInput};
+use crate::bodies::passes::PassList;
+use crate::bodies::seat_map::SeatMapBody;
+use crate::bodies::seats::{CompactSeats, SeatsBody};
+use crate::bodies::showtimes::ShowtimeBody;
+use crate::code::Code;
+use crate::media::Media;
+use serde_json::json;
+use utoipa::openapi::schema::{ObjectBuilder, OneOfBuilder, Type};
+use utoipa::openapi::{RefOr, Schema};
+
+pub(super) const GROUPS: &[Group] = &[
+    Group { name: "What is on", about: "Events, showtimes and their seats, for everybody.", calls: what_is_on },
+    Group {
+        name: "The line",
+        about: "Join the line of a showtime, wait until your ticket is called, and claim it. A sale with the method \
+                `passthrough` has no line.",
+        calls: line,
+    },
+    Group { name: "Holds", about: "Keep seats for a buyer until they are paid.", calls: holds },
+    Group { name: "Orders", about: "Order what is held, pay, and get the passes.", calls: orders },
+];
+
+/// The parameter `token` of streams.
+const HERE: &str =
+    "A token of who watches, where no `Authorization` can be sent. While the stream is open, they count as present.";
+
+fn what_is_on() -> Vec<Call> {
+    vec![
+        call("listEvents", "GET /events", "Lists the events of the catalogue.")
+            .about(
+                "An `Age` header tells how many seconds ago the gateway last heard of changes, if that is more than one.",
+            )
+            .query("q", searched(), "Up to 20 words in the title, the description, the city, the performers or a venue.")
+.query("order", super::call::one_of(&["made", "next"]), "`next`: the next show first. Default `made`.")
+            .query("city", searched(), "Only events in this city.")
+            .query("category", searched(), "Only events of this category.")
+            .query("from", text(), "Only events with a showtime from this time on. A day, `2027-03-13`, is the venue's.")
+            .query("to", text(), "Only events with a showtime up to this time or day.")
+            .query("limit", number(1, 1_000), "How many at most. Default 50.")
+            .query("cursor", text(), "The `nextCursor` of the page before.")
+            .gives::<EventList<'_>>(200, "A page of events"),
+        call("getEvent", "GET /events/{event}", "Shows an event with its showtimes.")
+            .gives::<EventWithShowtimes<'_>>(200, "The event"),
+        call("getShowtime", "GET /showtimes/{showtime}", "Shows a showtime: when, at what prices, and how it is sold.")
+            .about("Organisers of the house see their drafts as well: the body of `GET /api/v1/drafts`.")
+            .gives_as(200, JSON, Some(showtime_or_draft), "The showtime"),
+        call("getSeatMap", "GET /venues/{venue}/seatmap", "Gives the layout of a venue, which never changes.")
+            .about("Ask for the compact form by `Accept`: 60,000 seats then take less than 60 kB with gzip.")
+            .header("If-None-Match", "The `ETag` that you have: 304 if it is still the same.")
+            .gives::<SeatMapBody<'_>>(200, "The layout")
+            .gives_as(200, Media::CompactSeatMap.name(), Some(Schemas::answered::<CompactSeatMap<'_>>), "")
+            .gives_nothing(304, "You have it already"),
+        call("getSeats", "GET /showtimes/{showtime}/seats", "Tells which seats are free.")
+            .about("Ask for the compact form by `Accept`. With `since` you get only what has changed.")
+            .query("since", text(), "`{history}-{sequence}` of the last answer.")
+            .gives::<SeatsBody>(200, "The seats")
+            .gives_as(200, Media::CompactSeats.name(), Some(Schemas::answered::<CompactSeats<'_>>), ""),
+        call("watchSeats", "GET /showtimes/{showtime}/live", "Opens a WebSocket that tells which seats are free.")
+            .about(
+                "The first message has all seats in the compact form of `GET …/seats`, the others have what changes, up to ten \
+                 times a second. Send no messages. When it ends, connect again with `since`.",
+            )
+            .query("since", text(), "`{history}-{sequence}` of the last message.")
+            .query("token", text(), HERE)
+            .gives_nothing(101, "The WebSocket is open")
+            .refuses(&[Code::UpgradeRequired, Code::TooManyStreams, Code::TokenExpired, Code::InvalidToken, Code::GuestsNotAllowed]),
+    ]
+}
+
+/// A text to search for.
+fn searched() -> ObjectBuilder {
+    ObjectBuilder::new().schema_type(Type::String).max_length(Some(SEARCH_LEN_MAX))
+}
+
+fn showtime_or_draft(schemas: &mut Schemas) -> RefOr<Schema> {
+    let (on_sale, draft) = (schemas.answered::<ShowtimeBody>(), schemas.answered::<DraftBody>());
+    OneOfBuilder::new().item(on_sale).item(draft).into()
+}
+
+fn line() -> Vec<Call> {
+    vec![
+        call("getLine", "GET /showtimes/{showtime}/queue", "Shows how the line stands. The same for everybody.")
+            .about("While the sale gives no answer, this is the last known state, and `Age` says how many seconds old it is.")
+            .gives::<StatusBody<'_>>(200, "The line"),
+        call("watchLine", "GET /showtimes/{showtime}/queue/live", "Opens a stream of server-sent events about the line.")
+            .about("Each event `status` has the body of `GET …/queue`. There is at most one a second.")
+            .header("Last-Event-ID", "The last event that you have. Browsers send it by themselves.")
+            .query("token", text(), HERE)
+            .gives_as(200, "text/event-stream", None, "The stream")
+            .refuses(&[Code::TooManyStreams, Code::TokenExpired, Code::InvalidToken, Code::GuestsNotAllowed]),
+        call("joinLine", "POST /showtimes/{showtime}/queue/entries", "Takes a ticket, which is a place in line.")
+            .about(
+                "Each buyer has one ticket in a line. Whoever has one gets the same again. Whoever missed the call, too: the \
+                 ticket keeps its place, and is called before the others.",
+            )
+            .takes_key()
+            .gives::<TicketBody>(201, "A new ticket")
+            .gives::<TicketBody>(200, "The ticket that this buyer has already")
+            .refuses(&[Code::WrongQueueState, Code::NoLine, Code::SaleRejects, Code::QueueFull]),
+        call("getTicket", "GET /showtimes/{showtime}/queue/entries/{ticket}", "Shows how a ticket stands.")
+            .about("Ask again after `pollAfterSeconds`.")
+            .gives::<TicketBody>(200, "The ticket"),
+        call(
+            "claimTicket",
+            "POST /showtimes/{showtime}/queue/entries/{ticket}/claim",
+            "Claims a ticket that is called, and gives the token for holds.",
+        )
+        .takes_key()
+        .gives::<AdmissionGrant>(200, "The token")
+        .refuses(&[Code::NotCalledYet, Code::TicketOver, Code::WrongQueueState, Code::NoLine, Code::SaleRejects]),
+        call(
+            "extendTicket",
+            "POST /showtimes/{showtime}/queue/entries/{ticket}/extend",
+            "Gives a buyer inside more time to choose seats, and a token for it.",
+        )
+        .about(
+            "The time ends `sessionSeconds` from now. It can be extended as often as a hold: see `holdTotalSeconds`. While \
+             something is held, it goes on by itself.",
+        )
+        .takes_key()
+        .gives::<AdmissionGrant>(200, "The token")
+        .refuses(&[Code::SessionTotalReached, Code::NotAdmitted, Code::TicketOver, Code::WrongQueueState, Code::NoLine]),
+        call("leaveLine", "DELETE /showtimes/{showtime}/queue/entries/{ticket}", "Gives up a place in line.")
+            .takes_key()
+            .gives_nothing(204, "It is given up")
+            .refuses(&[Code::TicketOver, Code::NoLine]),
+        call(
+            "linkTicket",
+            "POST /showtimes/{showtime}/queue/entries/{ticket}/link",
+            "Makes a link that opens this place on another device.",
+        )
+        .gives::<LinkBody>(200, "The link")
+        .refuses(&[Code::TicketOver, Code::InvalidIdempotencyKey]),
+        call("getDraw", "GET /showtimes/{showtime}/queue/draw", "Publishes how the line is drawn, so that anybody can check it.")
+            .about(
+                "Before the opening there is only the commitment, then who takes part, then the rest. `vestibule draw verify` \
+                 reads it.",
+            )
+            .gives::<DrawBody>(200, "What is public so far")
+            .refuses(&[Code::NoLine]),
+        call(
+            "getReceipt",
+            "GET /showtimes/{showtime}/queue/entries/{ticket}/receipt",
+            "Proves that a ticket takes part in the draw.",
+        )
+        .gives::<ReceiptBody>(200, "The proof")
+        .refuses(&[Code::NoReceipt, Code::NoLine]),
+    ]
+}
+
+fn holds() -> Vec<Call> {
+    const SEATS: &[Code] = &[
+        Code::SeatsUnavailable,
+        Code::NoSeatsFit,
+        Code::AreaFull,
+        Code::NoSuchSeat,
+        Code::NoSuchArea,
+        Code::NoSuchCategory,
+        Code::SeatNamedTwice,
+        Code::LeavesOrphan,
+        Code::TooManySeats,
+        Code::BuyerLimit,
+        Code::NeedNotStated,
+        Code::OutOfBounds,
+        Code::NotAdmitted,
+        Code::WrongQueueState,
+        Code::SaleRejects,
+    ];
+    vec![
+        call("holdSeats", "POST /showtimes/{showtime}/holds", "Keeps seats for a buyer for a while.")
+            .about(
+                "Say what you want in one of three ways: `seats`, `best`, or `area` with `quantity`. Send the admission token, \
+                 or the access token where the sale has no line.",
+            )
+            .needs_key()
+            .takes::<HoldInput>(json!({"best": {"quantity": 2, "category": "Stalls", "together": true}}))
+            .gives::<HoldBody>(201, "The hold")
+            .refuses(SEATS)
+            .refuses(&[Code::CodeRequired, Code::NoSuchCode, Code::NoSuchTicket]),
+        call("getHold", "GET /holds/{hold}", "Shows a hold.").gives::<HoldBody>(200, "The hold").refuses(&[Code::HoldGone]),
+        call("changeHold", "PATCH /holds/{hold}", "Adds seats to a hold and takes others out, all or nothing.")
+            .needs_key()
+            .takes::<ChangeInput>(json!({"add": {"seats": ["Stalls-C-13"]}, "remove": {"seats": ["Stalls-C-12"]}}))
+            .gives::<HoldBody>(200, "The hold as it is now")
+            .refuses(SEATS)
+            .refuses(&[Code::HoldGone, Code::HoldHasOrder, Code::NotHeld]),
+        call("extendHold", "POST /holds/{hold}/extend", "Gives the buyer of a hold more time.")
+            .takes_key()
+            .gives::<HoldBody>(200, "The hold with its new end")
+            .refuses(&[Code::HoldGone, Code::HoldHasOrder, Code::HoldTotalReached, Code::NotAdmitted, Code::WrongQueueState]),
+        call("releaseHold", "DELETE /holds/{hold}", "Gives back what is held.")
+            .takes_key()
+            .gives_nothing(204, "The seats are free again")
+            .refuses(&[Code::HoldGone, Code::HoldHasOrder]),
+    ]
+}
+
+fn orders() -> Vec<Call> {
+    vec![
+        call("placeOrder", "POST /orders", "Makes an order of a hold.")
+            .about("Its seats are kept until `payBy`.")
+            .needs_key()
+            .takes::<OrderInput>(
+                json!({"holdId": "hold_0008000000003", "email": "ann@example.org", "name": "Ann Example"}),
+            )
+            .gives::<OrderBody>(201, "The order, to be paid")
+            .refuses(&[
+                Code::NoSuchHold,
+                Code::HoldGone,
+                Code::HoldHasOrder,
+                Code::OutOfBounds,
+                Code::NoPaymentProvider,
+                Code::WrongQueueState,
+                Code::AddressLimit,
+            ]),
+        call("getOrder", "GET /orders/{order}", "Shows an order.").gives::<OrderBody>(200, "The order"),
+        call("payOrder", "POST /orders/{order}/payments", "Pays an order.")
+            .about("`status` says whether the card was charged. After `failed`, try another card with a new key.")
+            .needs_key()
+            .takes::<PaymentInput>(json!({"method": {"type": "card", "token": "tok_ok"}}))
+            .gives::<PaidBody>(200, "How the payment ended")
+            .refuses(&[Code::WrongOrderState, Code::PaymentInProgress, Code::UnknownCard, Code::NoPaymentProvider]),
+        call("cancelOrder", "POST /orders/{order}/cancel", "Gives up an order that is not paid.")
+            .takes_key()
+            .gives::<OrderBody>(200, "The order")
+            .refuses(&[Code::WrongOrderState, Code::PaymentInProgress]),
+        call(
+            "getPasses",
+            "GET /orders/{order}/passes",
+            "Gives the passes of a paid order, one for each seat or place.",
+        )
+        .about("Put `code` into a QR code. Doors check it offline with the keys at `/.well-known/pass-keys.json`.")
+        .gives::<PassList>(200, "The passes"),
+    ]
+}

@@ -1,0 +1,350 @@
+//! What an entry of the description can say of a call, and what follows from its route.
+
+use super::problems;
+use super::schemas::Schemas;
+use crate::code::Code;
+use crate::ids::PathId;
+use crate::rights::{Right, Who};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use utoipa::ToSchema;
+use utoipa::openapi::extensions::ExtensionsBuilder;
+use utoipa::openapi::path::{HttpMethod, Operation, OperationBuilder, Parameter, ParameterBuilder, ParameterIn};
+use utoipa::openapi::request_body::RequestBodyBuilder;
+use utoipa::openapi::schema::{KnownFormat, ObjectBuilder, Schema, SchemaFormat, Type};
+use utoipa::openapi::{ContentBuilder, Object, RefOr, Required, ResponseBuilder, SecurityRequirement};
+use vestibule_engine::{EventId, HoldId, OrderId, ShowtimeId, TicketId, VenueId};
+
+/// The names of the ways to say who asks.
+pub(super) const TOKEN: &str = "token";
+pub(super) const BUYER: &str = "buyerCookie";
+pub(super) const ORGANISER: &str = "organiserCookie";
+
+pub(super) const JSON: &str = "application/json";
+
+/// Adds the schemas of a body to those of the document, and gives what stands for it.
+pub(super) type SchemaOf = fn(&mut Schemas) -> RefOr<Schema>;
+
+/// Calls that belong together.
+pub(super) struct Group {
+    pub(super) name: &'static str,
+    pub(super) about: &'static str,
+    pub(super) calls: fn() -> Vec<Call>,
+}
+
+/// One call.
+pub(super) struct Call {
+    pub(super) id: &'static str,
+    pub(super) method: &'static str,
+    /// Below `/api/v1`, but for what stands at fixed places.
+    short_path: &'static str,
+    summary: &'static str,
+    about: &'static str,
+    key: Option<Required>,
+    parameters: Vec<Parameter>,
+    body: Option<(SchemaOf, &'static str, Required, Value)>,
+    answers: Vec<Answer>,
+    problems: Vec<Code>,
+}
+
+struct Answer {
+    status: u16,
+    about: &'static str,
+    media: &'static str,
+    schema: Option<SchemaOf>,
+}
+
+/// A call: its name, `METHOD /path`, and what it does in one sentence.
+pub(super) fn call(id: &'static str, route: &'static str, summary: &'static str) -> Call {
+    let (method, short_path) = route.split_once(' ').unwrap_or_default();
+    Call {
+        id,
+        method,
+        short_path,
+        summary,
+        about: "",
+        key: None,
+        parameters: Vec::new(),
+        body: None,
+        answers: Vec::new(),
+        problems: Vec::new(),
+    }
+}
+
+impl Call {
+    /// What else there is to know.
+    pub(super) fn about(self, about: &'static str) -> Self {
+        Self { about, ..self }
+    }
+
+    /// It takes an `Idempotency-Key`.
+    pub(super) fn takes_key(self) -> Self {
+        Self { key: Some(Required::False), ..self }
+    }
+
+    /// It is refused without an `Idempotency-Key`.
+    pub(super) fn needs_key(self) -> Self {
+        Self { key: Some(Required::True), ..self }
+    }
+
+    /// It takes a JSON body such as this one.
+    pub(super) fn takes<T: ToSchema>(self, example: Value) -> Self {
+        self.takes_as(JSON, Schemas::asked::<T>, example)
+    }
+
+    /// It takes a JSON body that may be left out.
+    pub(super) fn may_take<T: ToSchema>(self, example: Value) -> Self {
+        Self { body: Some((Schemas::asked::<T>, JSON, Required::False, example)), ..self }
+    }
+
+    pub(super) fn takes_as(self, media: &'static str, schema: SchemaOf, example: Value) -> Self {
+        Self { body: Some((schema, media, Required::True, example)), ..self }
+    }
+
+    /// It answers with this JSON.
+    pub(super) fn gives<T: ToSchema>(self, status: u16, about: &'static str) -> Self {
+        self.gives_as(status, JSON, Some(Schemas::answered::<T>), about)
+    }
+
+    /// It answers without a body.
+    pub(super) fn gives_nothing(self, status: u16, about: &'static str) -> Self {
+        self.gives_as(status, "", None, about)
+    }
+
+    pub(super) fn gives_as(
+        mut self,
+        status: u16,
+        media: &'static str,
+        schema: Option<SchemaOf>,
+        about: &'static str,
+    ) -> Self {
+        self.answers.push(Answer { status, about, media, schema });
+        self
+    }
+
+    /// A parameter of the query string.
+    pub(super) fn query(self, name: &'static str, schema: impl Into<RefOr<Schema>>, about: &'static str) -> Self {
+        self.parameter(ParameterIn::Query, name, schema, about)
+    }
+
+    /// A header.
+    pub(super) fn header(self, name: &'static str, about: &'static str) -> Self {
+        self.parameter(ParameterIn::Header, name, text(), about)
+    }
+
+    /// It can be guarded against a change since something was read.
+    pub(super) fn takes_if_match(self) -> Self {
+        let about = "The `ETag` that you read. If somebody has changed it since, nothing is done.";
+        self.header("If-Match", about).refuses(&[Code::VersionMismatch, Code::MalformedRequest])
+    }
+
+    fn parameter(
+        mut self,
+        place: ParameterIn,
+        name: &str,
+        schema: impl Into<RefOr<Schema>>,
+        about: &'static str,
+    ) -> Self {
+        let parameter = ParameterBuilder::new().name(name).parameter_in(place).required(Required::False);
+        self.parameters.push(parameter.description(Some(about)).schema(Some(schema)).build());
+        self
+    }
+
+    /// The codes of problems that it has beside those that follow from the rest.
+    pub(super) fn refuses(mut self, codes: &[Code]) -> Self {
+        self.problems.extend(codes);
+        self
+    }
+
+    /// The whole path.
+    pub(super) fn path(&self) -> String {
+        let is_fixed = ["/.well-known", "/health", "/metrics"].iter().any(|base| self.short_path.starts_with(base));
+        if is_fixed { self.short_path.to_owned() } else { format!("/api/v1{}", self.short_path) }
+    }
+
+    pub(super) fn http_method(&self) -> HttpMethod {
+        match self.method {
+            "POST" => HttpMethod::Post,
+            "PATCH" => HttpMethod::Patch,
+            "DELETE" => HttpMethod::Delete,
+            _ => HttpMethod::Get,
+        }
+    }
+
+    /// All that the document says of it.
+    pub(super) fn operation(self, tag: &str, right: &Right, schemas: &mut Schemas) -> Operation {
+        let codes = self.codes(right.who);
+        let mut operation = OperationBuilder::new()
+            .tag(tag)
+            .operation_id(Some(self.id))
+            .summary(Some(self.summary))
+            .description((!self.about.is_empty()).then_some(self.about))
+            .extensions(Some(ExtensionsBuilder::new().add("x-who", who(right.who)).build()));
+        for name in parts(self.short_path) {
+            let part = part(name, self.short_path);
+            let parameter = ParameterBuilder::new().name(name).parameter_in(ParameterIn::Path).required(Required::True);
+            let schema = ObjectBuilder::new().schema_type(if part.is_number { Type::Integer } else { Type::String });
+            let schema = schema.examples([part.example]);
+            operation = operation.parameter(parameter.description(Some(part.about)).schema(Some(schema)));
+        }
+        if let Some(needed) = self.key {
+            let key =
+                ParameterBuilder::new().name("Idempotency-Key").parameter_in(ParameterIn::Header).required(needed);
+            let schema = ObjectBuilder::new().schema_type(Type::String).min_length(Some(1)).max_length(Some(255));
+            let about = "Names this request: repeated with the same key it is done once.";
+            operation = operation.parameter(key.description(Some(about)).schema(Some(schema)));
+        }
+        for parameter in self.parameters {
+            operation = operation.parameter(parameter);
+        }
+        if let Some((schema, media, needed, example)) = self.body {
+            let content = ContentBuilder::new().schema(Some(schema(schemas)));
+            let example = (!example.is_null()).then_some(example);
+            let body =
+                RequestBodyBuilder::new().required(Some(needed)).content(media, content.example(example).build());
+            operation = operation.request_body(Some(body.build()));
+        }
+        let mut responses = BTreeMap::<u16, ResponseBuilder>::new();
+        for answer in self.answers {
+            let response =
+                responses.remove(&answer.status).unwrap_or_else(|| ResponseBuilder::new().description(answer.about));
+            let response = match answer.schema {
+                Some(schema) => {
+                    response.content(answer.media, ContentBuilder::new().schema(Some(schema(schemas))).build())
+                }
+                None if answer.media.is_empty() => response,
+                None => response.content(answer.media, ContentBuilder::new().build()),
+            };
+            responses.insert(answer.status, response);
+        }
+        for (status, response) in responses {
+            operation = operation.response(status.to_string(), response.build());
+        }
+        for (status, response) in problems::responses(&codes) {
+            operation = operation.response(status, response);
+        }
+        for scheme in schemes(right.who) {
+            operation = operation.security(SecurityRequirement::new(*scheme, [""; 0]));
+        }
+        operation.build()
+    }
+
+    /// The codes of its problems, but for [those of every call](problems::GENERAL).
+    pub(super) fn codes(&self, who: Who) -> Vec<Code> {
+        let is_change = self.method != "GET";
+        let mut codes = self.problems.clone();
+        if is_change {
+            codes.extend([Code::MalformedRequest, Code::UnknownField, Code::BodyTooLarge, Code::BodyTooSlow]);
+        }
+        if !self.parameters.is_empty() {
+            codes.push(Code::MalformedRequest);
+        }
+        match self.key {
+            Some(Required::True) => {
+                codes.extend([Code::IdempotencyKeyRequired, Code::InvalidIdempotencyKey, Code::IdempotencyKeyReused]);
+            }
+            Some(Required::False) => codes.extend([Code::InvalidIdempotencyKey, Code::IdempotencyKeyReused]),
+            None => {}
+        }
+        codes.extend(parts(self.short_path).filter_map(|name| part(name, self.short_path).absent));
+        if who != Who::Anybody {
+            codes.extend([Code::TokenRequired, Code::TokenExpired, Code::InvalidToken, Code::GuestsNotAllowed]);
+            if is_change {
+                codes.push(Code::ForeignOrigin);
+            }
+        }
+        match who {
+            Who::Anybody => {}
+            Who::Owner | Who::OwnerOrHouse => codes.extend([Code::WrongToken]),
+            Who::House => codes.extend([Code::WrongRole, Code::WrongOrganisation]),
+            Who::Admin => codes.extend([Code::WrongRole]),
+        }
+        codes.sort_by_key(|code| code.as_str());
+        codes.dedup();
+        codes
+    }
+}
+
+/// Who may ask, in words.
+const fn who(who: Who) -> &'static str {
+    match who {
+        Who::Anybody => "Anybody, without a token",
+        Who::Owner => "Whoever has a token, for their own things",
+        Who::OwnerOrHouse => "The buyer it belongs to, and organisers of its organisation",
+        Who::House => "Organisers, for their own organisation",
+        Who::Admin => "Operators of the cluster",
+    }
+}
+
+const fn schemes(who: Who) -> &'static [&'static str] {
+    match who {
+        Who::Anybody => &[],
+        Who::Owner => &[TOKEN, BUYER],
+        Who::OwnerOrHouse => &[TOKEN, BUYER, ORGANISER],
+        Who::House | Who::Admin => &[TOKEN, ORGANISER],
+    }
+}
+
+/// The names of the parts of a path that stand in braces.
+fn parts(path: &'static str) -> impl Iterator<Item = &'static str> {
+    path.split('/').filter_map(|part| part.strip_prefix('{')?.strip_suffix('}'))
+}
+
+/// A part of a path.
+struct Part {
+    about: &'static str,
+    example: Value,
+    /// The code of the problem when there is none of this name.
+    absent: Option<Code>,
+    is_number: bool,
+}
+
+fn part(name: &str, path: &str) -> Part {
+    let id =
+        |about, example: &str, absent| Part { about, example: example.into(), absent: Some(absent), is_number: false };
+    match name {
+        ShowtimeId::PARAM => id("The showtime.", "showtime_0008000000001", ShowtimeId::ABSENT),
+        TicketId::PARAM => id("The ticket.", "ticket_00080000000010000000000001", TicketId::ABSENT),
+        HoldId::PARAM => id("The hold.", "hold_0008000000003", HoldId::ABSENT),
+        OrderId::PARAM => id("The order.", "order_0008000000005", OrderId::ABSENT),
+        VenueId::PARAM => id("The venue.", "venue_0000000000001", VenueId::ABSENT),
+        EventId::PARAM => id("The event.", "event_0000000000002", EventId::ABSENT),
+        "channel" => {
+            Part { about: "The name of the channel.", example: json!("press"), absent: None, is_number: false }
+        }
+        _ if path.contains("/groups/") => {
+            let about = "The number of the group.";
+            Part { about, example: json!(3), absent: Some(Code::NoSuchGroup), is_number: true }
+        }
+        _ => {
+            let about = "The number of the node.";
+            Part { about, example: json!(2), absent: Some(Code::NoSuchNode), is_number: true }
+        }
+    }
+}
+
+/// A text.
+pub(super) fn text() -> Object {
+    Object::with_type(Type::String)
+}
+
+/// A whole number within these bounds.
+pub(super) fn number(min: u32, max: u32) -> ObjectBuilder {
+    ObjectBuilder::new().schema_type(Type::Integer).minimum(Some(f64::from(min))).maximum(Some(f64::from(max)))
+}
+
+/// One of these.
+pub(super) fn one_of(names: &[&str]) -> ObjectBuilder {
+    ObjectBuilder::new().schema_type(Type::String).enum_values(Some(names.iter().copied()))
+}
+
+/// `true` or `false`.
+pub(super) fn flag() -> Object {
+    Object::with_type(Type::Boolean)
+}
+
+/// A file, or lines that are no JSON.
+pub(super) fn file(_: &mut Schemas) -> RefOr<Schema> {
+    let binary = SchemaFormat::KnownFormat(KnownFormat::Binary);
+    ObjectBuilder::new().schema_type(Type::String).format(Some(binary)).into()
+}

@@ -1,0 +1,118 @@
+//! What the calls are, for programs: an OpenAPI 3.1 document, made from the bodies that the handlers read and write.
+//!
+//! Who may ask stands in the tables of the gateway's routes alone, which is why [`document`] takes them. The tests of the
+//! gateway hold its routes and every answer against this document.
+//!
+//! `buyers`, `organisers`, `operators`: one entry a call. `call`: what an entry can say. `problems`: the codes of a call.
+//! `schemas`: from the types' schemas to those of the document.
+
+mod buyers;
+mod call;
+mod operators;
+mod organisers;
+mod problems;
+mod schemas;
+#[cfg(test)]
+mod tests;
+
+use crate::rights::Right;
+use call::{Call, Group};
+pub use problems::{COMMON, GENERAL};
+use schemas::Schemas;
+pub use schemas::{description, is_nullable, name_of};
+use utoipa::openapi::security::{ApiKey, ApiKeyValue, HttpAuthScheme, HttpBuilder, SecurityScheme};
+use utoipa::openapi::tag::TagBuilder;
+use utoipa::openapi::{ComponentsBuilder, InfoBuilder, License, OpenApi, OpenApiBuilder, Paths, Server};
+
+/// What holds for all calls: a heading, and what there is to know.
+pub const RULES: &[(&str, &str)] = &[
+    (
+        "Buying a seat",
+        "`POST /api/v1/auth/guest` gives an access token. Join the line with it (`joinLine`), read the ticket until it is \
+         called (`getTicket`), and claim it (`claimTicket`): that gives an `admissionToken`. Hold seats with that one \
+         (`holdSeats`). Then order and pay with the access token (`placeOrder`, `payOrder`), and get the passes \
+         (`getPasses`). A sale without a line begins at the hold, with the access token.",
+    ),
+    (
+        "Tokens",
+        "Send `Authorization: Bearer` and a token. An access token comes from `POST /api/v1/auth/guest`, or from \
+         `vestibule ctl token` for organisers and operators. A browser that is signed in sends a cookie instead. What belongs \
+         to somebody else looks as if it did not exist: 404.",
+    ),
+    (
+        "Repeating a call",
+        "Send an `Idempotency-Key` of 1 to 255 printable ASCII characters with a call that changes something. Repeat the call \
+         with the same key and body, on any gateway, and you get the first answer again, with `Idempotency-Replayed: true`. \
+         Keys are remembered for 24 hours.",
+    ),
+    (
+        "Problems",
+        "Errors are `application/problem+json` (RFC 9457). `code` is stable, `detail` is for people, and `requestId` is in the \
+         logs as well. After a 429 or 503, wait for as long as `Retry-After` says and repeat the call with the same key.",
+    ),
+    (
+        "Values",
+        "Times are in RFC 3339 and UTC. Money is `{\"amount\": 12050, \"currency\": \"EUR\"}`, in minor units: this is 120.50 \
+         EUR. Ids are opaque. The length of a text is counted in bytes of UTF-8. Bodies may get new members; unknown members \
+         that you send are refused.",
+    ),
+    ("Lists", "Send the `nextCursor` of a list as `cursor` to get its next page. After the last page it is `null`."),
+];
+
+const GROUPS: &[&[Group]] = &[buyers::GROUPS, organisers::GROUPS, operators::GROUPS];
+
+fn calls() -> impl Iterator<Item = Call> {
+    GROUPS.iter().copied().flatten().flat_map(|group| (group.calls)())
+}
+
+/// The method and the path of every call that has an entry.
+pub fn routes() -> Vec<(&'static str, String)> {
+    calls().map(|call| (call.method, call.path())).collect()
+}
+
+/// The document for a gateway with these routes.
+pub fn document(rights: &[Right]) -> OpenApi {
+    let mut schemas = Schemas::default();
+    let (mut paths, mut tags) = (Paths::new(), Vec::new());
+    for group in GROUPS.iter().copied().flatten() {
+        tags.push(TagBuilder::new().name(group.name).description(Some(group.about)).build());
+        for call in (group.calls)() {
+            // One without a route has nobody who may ask: a test finds it.
+            let right = rights.iter().find(|right| right.method == call.method && right.path == call.path());
+            if let Some(right) = right {
+                paths.add_path_operation(
+                    right.path,
+                    vec![call.http_method()],
+                    call.operation(group.name, right, &mut schemas),
+                );
+            }
+        }
+    }
+    let rules = RULES.iter().map(|(name, text)| format!("## {name}\n\n{text}\n"));
+    let mut license = License::new("Apache-2.0");
+    license.identifier = Some("Apache-2.0".to_owned());
+    let info = InfoBuilder::new()
+        .title("Vestibule")
+        .version(env!("CARGO_PKG_VERSION"))
+        .description(Some(rules.collect::<Vec<_>>().join("\n")))
+        .license(Some(license));
+    let components = ComponentsBuilder::new()
+        .schemas_from_iter(schemas.finish())
+        .security_scheme(call::TOKEN, SecurityScheme::Http(HttpBuilder::new().scheme(HttpAuthScheme::Bearer).build()))
+        .security_scheme(call::BUYER, cookie("session", "A buyer's browser. On https the name begins with `__Host-`."))
+        .security_scheme(
+            call::ORGANISER,
+            cookie("organiser", "The browser of an organiser or operator. On https the name begins with `__Host-`."),
+        );
+    OpenApiBuilder::new()
+        .info(info)
+        .servers(Some([Server::new("/")]))
+        .paths(paths)
+        .components(Some(components.build()))
+        .tags(Some(tags))
+        .build()
+}
+
+fn cookie(name: &str, about: &str) -> SecurityScheme {
+    SecurityScheme::ApiKey(ApiKey::Cookie(ApiKeyValue::with_description(name, about)))
+}

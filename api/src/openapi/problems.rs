@@ -1,0 +1,65 @@
+//! The problems of a call, as the document lists them.
+
+use super::schemas::public_ref;
+use crate::code::Code;
+use std::collections::BTreeMap;
+use utoipa::openapi::extensions::ExtensionsBuilder;
+use utoipa::openapi::{ContentBuilder, RefOr, Response, ResponseBuilder};
+
+/// Problems that any call can have. They stand in no list of a single call.
+pub const GENERAL: &[Code] = &[
+    Code::Overloaded,
+    Code::Unavailable,
+    Code::NoLeader,
+    Code::OutcomeUnknown,
+    Code::Upgrading,
+    Code::DiskFull,
+    Code::ShortOfMemory,
+    Code::AtCapacity,
+    Code::CommandTooLarge,
+    Code::HeadTooLarge,
+    Code::TooManyRequests,
+    Code::Internal,
+];
+
+/// Problems that follow from what a call takes. The page tells them once.
+pub const COMMON: &[Code] = &[
+    Code::MalformedRequest,
+    Code::UnknownField,
+    Code::BodyTooLarge,
+    Code::BodyTooSlow,
+    Code::IdempotencyKeyRequired,
+    Code::InvalidIdempotencyKey,
+    Code::IdempotencyKeyReused,
+    Code::TokenRequired,
+    Code::TokenExpired,
+    Code::InvalidToken,
+    Code::GuestsNotAllowed,
+    Code::WrongToken,
+    Code::WrongRole,
+    Code::WrongOrganisation,
+    Code::ForeignOrigin,
+];
+
+/// The responses with these codes, by status, and the one for all others.
+pub(super) fn responses(codes: &[Code]) -> impl Iterator<Item = (String, Response)> {
+    let mut by_status = BTreeMap::<u16, Vec<&str>>::new();
+    for code in codes {
+        by_status.entry(code.status()).or_default().push(code.as_str());
+    }
+    let listed = by_status.into_iter().map(|(status, codes)| {
+        let names: Vec<_> = codes.iter().map(|code| format!("`{code}`")).collect();
+        let codes = ExtensionsBuilder::new().add("x-codes", codes).build();
+        (status.to_string(), response(&names.join(", ")).extensions(Some(codes)).build())
+    });
+    let general =
+        ExtensionsBuilder::new().add("x-codes", GENERAL.iter().map(|code| code.as_str()).collect::<Vec<_>>()).build();
+    listed.chain([("default".to_owned(), response("Any other problem").extensions(Some(general)).build())])
+}
+
+fn response(about: &str) -> ResponseBuilder {
+    let problem = public_ref("Problem");
+    ResponseBuilder::new()
+        .description(about)
+        .content("application/problem+json", ContentBuilder::new().schema(Some(RefOr::Ref(problem))).build())
+}

@@ -1,0 +1,103 @@
+//! How often clients are told to ask. The pace follows the size of the crowd.
+
+use vestibule_engine::{Millis, QueueState, ShowtimeView, TicketState, TicketView};
+
+/// So many people can ask for their ticket or for the status of a line in a second, all gateways together.
+const PEOPLE_PER_SECOND: u64 = 10_000;
+/// A crowd is spread over no more than so many seconds.
+const SPREAD_SECS_MAX: u64 = 60;
+
+/// The seconds in which so many people can ask once.
+fn secs_for(people: u64) -> u64 {
+    (people / PEOPLE_PER_SECOND).min(SPREAD_SECS_MAX)
+}
+
+/// After how many seconds a client should ask for the public status again.
+pub(crate) fn refresh_after_secs(view: &ShowtimeView) -> u64 {
+    match view.state {
+        QueueState::Scheduled => 15,
+        QueueState::Prequeue | QueueState::Open | QueueState::Paused => {
+            secs_for(view.joined.saturating_sub(view.cursor)).max(5)
+        }
+        QueueState::Closed => 30,
+    }
+}
+
+/// After how many seconds a client should ask for its ticket again, 1 to 90. Tickets near their turn ask more often, and
+/// the times are spread so that clients do not all ask at once: the more people are before somebody, the later. `wait` is
+/// for how long nothing can happen to the ticket, if that is known from more than its own ETA.
+pub fn poll_after_secs(ticket: &TicketView, wait: Option<Millis>) -> u64 {
+    let before = secs_for(ticket.ahead.unwrap_or(ticket.number.0));
+    let secs = match ticket.state {
+        TicketState::Prequeue => match wait.map_or(0, |wait| wait.0.div_ceil(1_000)) {
+            0 => 5 + before,
+            // Whoever asks before the opening has to ask again after it, to learn the place. So all ask after it, in the
+            // order of their numbers.
+            secs @ 1..30 => return secs + 1 + ticket.number.0 / PEOPLE_PER_SECOND % SPREAD_SECS_MAX,
+            secs => secs / 2,
+        },
+        TicketState::Waiting => ticket.eta_secs.map_or(10 + before, |eta| eta / 4),
+        TicketState::Called => 1,
+        TicketState::Shopping => 10,
+        TicketState::Done | TicketState::Left | TicketState::Expired | TicketState::Closed => 30,
+    };
+    if secs <= 4 {
+        return secs.max(1);
+    }
+    // Varies it by a fifth up or down, by ticket number. Knuth's multiplicative hash spreads neighbouring numbers.
+    let spread = (ticket.number.0.wrapping_mul(2_654_435_761) >> 8) % 401;
+    let max = before.max(30);
+    (secs.min(max) * (800 + spread) / 1_000).clamp(1, max)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::collections::BTreeMap;
+    use vestibule_engine::{GroupId, ShowtimeId, TicketNumber, UserId};
+
+    fn ticket(number: u64, state: TicketState) -> TicketView {
+        TicketView {
+            showtime: ShowtimeId::new(GroupId(1), 1),
+            number: TicketNumber(number),
+            user: UserId(1),
+            state,
+            place: None,
+            ahead: None,
+            eta_secs: None,
+            claim_by: None,
+            session_expires_at: None,
+        }
+    }
+
+    /// How many of a million ask in each second, if all ask for the first time now.
+    fn asks(wait: Option<Millis>, view: impl Fn(u64) -> TicketView) -> BTreeMap<u64, u64> {
+        let mut asks = BTreeMap::new();
+        for number in 1..=1_000_000 {
+            *asks.entry(poll_after_secs(&view(number), wait)).or_default() += 1;
+        }
+        asks
+    }
+
+    #[test]
+    fn a_million_who_wait_for_the_opening_learn_their_places_one_after_the_other() {
+        let asks = asks(Some(Millis(8_000)), |number| ticket(number, TicketState::Prequeue));
+        assert!(asks.keys().all(|secs| (9..=68).contains(secs)), "{asks:?}");
+        assert!(asks.values().all(|&count| count <= 2 * PEOPLE_PER_SECOND), "{asks:?}");
+        // A small crowd learns them at once.
+        assert_eq!(poll_after_secs(&ticket(7, TicketState::Prequeue), Some(Millis(8_000))), 9);
+    }
+
+    #[test]
+    fn the_longer_the_line_the_less_often_its_end_asks() {
+        let waiting = |ahead| TicketView {
+            place: Some(ahead + 1),
+            ahead: Some(ahead),
+            ..ticket(ahead + 1, TicketState::Waiting)
+        };
+        // Nobody knows how long it takes, for example while the line is paused.
+        let per_second: f64 = asks(None, waiting).iter().map(|(&secs, &count)| count as f64 / secs as f64).sum();
+        assert!(per_second < 40_000.0, "{per_second}");
+        assert!((8..=12).contains(&poll_after_secs(&waiting(100), None)));
+    }
+}

@@ -1,0 +1,84 @@
+//! The last event that a client has seen.
+
+use std::fmt;
+use std::str::FromStr;
+use vestibule_engine::Sequence;
+
+/// The last event that a client has seen: `{history}-{sequence}`, or the sequence alone.
+///
+/// A restored cluster continues the sequences of its backup, so one sequence can stand for different events before and
+/// after. The number of the history tells them apart.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Since {
+    /// `None` if the client sends the sequence alone.
+    history: Option<u64>,
+    /// The number of the event.
+    pub sequence: Sequence,
+}
+
+impl Since {
+    /// An event of this history.
+    pub fn new(history: u64, sequence: Sequence) -> Self {
+        Self { history: Some(history), sequence }
+    }
+
+    /// Whether the sequence belongs to this history. A history without a number (0) matches none.
+    pub fn is_of(&self, history: u64) -> bool {
+        self.history.is_none_or(|named| named == history && history != 0)
+    }
+}
+
+/// The number of a history, as text: JavaScript cannot hold numbers of 64 bits.
+pub fn history_name(history: u64) -> String {
+    format!("{history:016x}")
+}
+
+impl fmt::Display for Since {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.history {
+            Some(history) => write!(f, "{}-{}", history_name(history), self.sequence),
+            None => write!(f, "{}", self.sequence),
+        }
+    }
+}
+
+impl FromStr for Since {
+    type Err = ();
+
+    fn from_str(text: &str) -> Result<Self, ()> {
+        let (history, sequence) = match text.split_once('-') {
+            Some((name, sequence)) if name.len() == 16 && name.bytes().all(|digit| digit.is_ascii_hexdigit()) => {
+                (Some(u64::from_str_radix(name, 16).map_err(drop)?), sequence)
+            }
+            Some(_) => return Err(()),
+            None => (None, text),
+        };
+        Ok(Self { history, sequence: sequence.parse().map_err(drop)? })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_last_event_is_read_as_it_is_written() {
+        let last = Since::new(0x9f2c, 5_012);
+        assert_eq!(last.to_string(), "0000000000009f2c-5012");
+        assert_eq!("0000000000009f2c-5012".parse(), Ok(last));
+        assert_eq!("5012".parse(), Ok(Since { history: None, sequence: 5_012 }));
+        for nonsense in ["", "-", "-5", "9f2c-5012", "0000000000009f2c-", "000000000000zf2c-1", "0000000000009f2c-1-2"]
+        {
+            assert_eq!(nonsense.parse::<Since>(), Err(()), "{nonsense:?}");
+        }
+    }
+
+    #[test]
+    fn a_number_counts_in_its_own_history_only() {
+        assert!(Since::new(7, 1).is_of(7));
+        assert!(!Since::new(7, 1).is_of(8));
+        assert!(!Since::new(0, 1).is_of(0), "a history without a name is any");
+        let bare: Since = "1".parse().expect("a number");
+        assert!(bare.is_of(0) && bare.is_of(7));
+    }
+}

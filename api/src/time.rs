@@ -1,0 +1,126 @@
+//! Times in RFC 3339.
+
+use jiff::SignedDuration;
+use jiff::civil::{DateTime, date};
+use serde::{Deserialize, Deserializer, Serialize, de};
+use utoipa::ToSchema;
+use vestibule_engine::Timestamp;
+
+/// Civil times are used throughout, since jiff's own timestamps end a day before RFC 3339 does.
+const EPOCH: DateTime = date(1970, 1, 1).at(0, 0, 0, 0);
+/// The last time that RFC 3339 can express: the end of the year 9999.
+const TIME_MAX_MS: u64 = 253_402_300_799_999;
+
+/// A time in RFC 3339, UTC. Later times are written as the last one that can be expressed.
+pub fn time_text(at: Timestamp) -> String {
+    let time = EPOCH.saturating_add(SignedDuration::from_millis(at.0.min(TIME_MAX_MS).cast_signed()));
+    let mut text = String::with_capacity(24);
+    // Writing to a string cannot fail.
+    let _ = jiff::fmt::temporal::DateTimePrinter::new().print_datetime(&time, &mut text);
+    text.push('Z');
+    text
+}
+
+/// Reads a time in RFC 3339, with any offset, from 1970 on, truncated to milliseconds.
+///
+/// jiff reads all of ISO 8601, such as times without seconds. So the shape is checked here, and jiff checks the calendar.
+pub fn parse_time(text: &str) -> Option<Timestamp> {
+    // The RFC allows any separator between the day and the time.
+    let (day, clock, rest) = (text.get(..10)?, text.get(11..19)?, text.get(19..)?);
+    let (fraction, offset) = match rest.strip_prefix('.') {
+        Some(rest) => rest.split_at(rest.find(|letter: char| !letter.is_ascii_digit()).filter(|&len| len > 0)?),
+        None => ("", rest),
+    };
+    if !has_shape(day, "0000-00-00") || !has_shape(clock, "00:00:00") {
+        return None;
+    }
+    let local: DateTime = format!("{day}T{clock}").parse().ok()?;
+    let since_epoch = local.duration_since(EPOCH).checked_sub(offset_of(offset)?)?;
+    let millis: u64 = if clock.ends_with("60") {
+        // A leap second counts as the end of the second before it. There is none but at the end of a month in UTC.
+        let utc = EPOCH.checked_add(since_epoch).ok()?;
+        (utc == utc.date().last_of_month().at(23, 59, 59, 0)).then_some(999)?
+    } else {
+        format!("{fraction:0<3.3}").parse().ok()?
+    };
+    Some(Timestamp(u64::try_from(since_epoch.as_millis()).ok()? + millis))
+}
+
+/// The beginning of a day given as `2027-03-13`, in UTC.
+pub fn day_begins(text: &str) -> Option<Timestamp> {
+    parse_time(&format!("{text}T00:00:00Z"))
+}
+
+/// The end of that day.
+pub fn day_ends(text: &str) -> Option<Timestamp> {
+    day_begins(text).map(|day| Timestamp(day.0.saturating_add(24 * 60 * 60 * 1_000)))
+}
+
+/// A time in a JSON body.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ToSchema)]
+#[schema(value_type = String, format = DateTime)]
+pub struct Time(pub Timestamp);
+
+impl Serialize for Time {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(&time_text(self.0))
+    }
+}
+
+impl<'de> Deserialize<'de> for Time {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let text = String::deserialize(deserializer)?;
+        parse_time(&text).map(Self).ok_or_else(|| de::Error::custom("not a time in RFC 3339 from 1970 on"))
+    }
+}
+
+/// How far a clock is ahead of UTC: `Z`, `+01:00`.
+fn offset_of(text: &str) -> Option<SignedDuration> {
+    if text.eq_ignore_ascii_case("z") {
+        return Some(SignedDuration::ZERO);
+    }
+    let (sign, span) = text.split_at_checked(1).filter(|(_, span)| has_shape(span, "00:00"))?;
+    let span = span.parse::<jiff::civil::Time>().ok()?.duration_since(jiff::civil::Time::MIN);
+    match sign {
+        "+" => Some(span),
+        "-" => Some(-span),
+        _ => None,
+    }
+}
+
+/// Whether the text has a digit for each 0 of the shape, and its other characters.
+fn has_shape(text: &str, shape: &str) -> bool {
+    text.bytes().map(|byte| if byte.is_ascii_digit() { b'0' } else { byte }).eq(shape.bytes())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn times_are_written_in_utc_with_no_more_digits_than_they_need() {
+        let texts = [0, 1_795_165_200_120, 1_795_165_200_001, u64::MAX].map(|millis| time_text(Timestamp(millis)));
+        let wanted =
+            ["1970-01-01T00:00:00Z", "2026-11-20T09:00:00.12Z", "2026-11-20T09:00:00.001Z", "9999-12-31T23:59:59.999Z"];
+        assert_eq!(texts, wanted);
+    }
+
+    #[test]
+    fn all_of_rfc_3339_is_read_and_nothing_else() {
+        for (text, utc) in [
+            ("2027-03-13T19:30:00+01:00", "2027-03-13T18:30:00Z"),
+            ("2027-03-13t19:30:00.5z", "2027-03-13T19:30:00.5Z"),
+            ("2027-03-13 19:30:00.1239999999999-23:59", "2027-03-14T19:29:00.123Z"),
+            ("2017-01-01T00:59:60+01:00", "2016-12-31T23:59:59.999Z"),
+            ("1969-12-31T23:00:00-01:00", "1970-01-01T00:00:00Z"),
+            ("9999-12-31T23:59:59Z", "9999-12-31T23:59:59Z"),
+        ] {
+            assert_eq!(parse_time(text).map(time_text).as_deref(), Some(utc), "{text}");
+        }
+        let wrong = "2027-03-13 2027-03-13T19:30Z 2027-03-13T19:30:00 20270313T193000Z 2027-02-30T19:30:00Z 2027-03-13T24:00:00Z \
+                     2027-03-13T19:30:60Z 2027-03-13T19:30:00.Z 2027-03-13T19:30:00,5Z 2027-03-13T19:30:00+01 \
+                     2027-03-13T19:30:00+0100 2027-03-13T19:30:00+24:00 2027-03-13T19:30:00Z[UTC] 1969-12-31T23:59:59.999Z \
+                     2027-03-13é19:30:00Z";
+        wrong.split(' ').for_each(|text| assert_eq!(parse_time(text), None, "{text}"));
+    }
+}
