@@ -14,9 +14,9 @@ pub(crate) fn run(command: PlanCommand) -> anyhow::Result<ExitCode> {
         PlanCommand::Theatre => println!("{}", plan::theatre()),
         PlanCommand::Arena { seats } => println!("{}", plan::arena(seats)?),
         PlanCommand::Check { file } => {
-            let house = plan::read(&read(&file)?, &[]);
+            let plan = plan::read(&read(&file)?, &[]);
             let plan::ReadPlan { map, warnings, .. } =
-                house.map_err(|problems| anyhow::anyhow!("{} cannot be taken\n{problems}", file.display()))?;
+                plan.map_err(|problems| anyhow::anyhow!("{} cannot be taken\n{problems}", file.display()))?;
             if !warnings.is_empty() {
                 eprintln!("{warnings}");
             }

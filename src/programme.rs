@@ -1,6 +1,6 @@
 //! What the demo puts on sale in addition to the showtime of its flags: a draw, and a venue without a line.
 
-use crate::sale::{House, Show, holds_of, put};
+use crate::sale::{Show, Venue, holds_of, put};
 use std::time::{Duration, SystemTime};
 use vestibule_client::{Client, NewArea, Sale, Token};
 use vestibule_engine::plan;
@@ -19,7 +19,7 @@ pub(crate) async fn put_beside(client: &Client, token: &Token, hold_seconds: u32
                       drawn, and anyone can check the draw.",
         category: "festival",
         performers: &["Night Trams", "Low Tide", "The Second Encore"],
-        house: House {
+        venue: Venue {
             plan: plan::arena(ARENA_SEATS)?,
             areas: &[],
             city: "Hamburg",
@@ -40,7 +40,7 @@ pub(crate) async fn put_beside(client: &Client, token: &Token, hold_seconds: u32
         description: "Songs for a quiet house. There is no line: choose your seats, or stand at the back.",
         category: "concert",
         performers: &["Half Past Late"],
-        house: House {
+        venue: Venue {
             plan: plan::theatre(),
             areas: &standing,
             city: "London",

@@ -38,14 +38,14 @@ pub(crate) struct Show<'a> {
     pub(crate) description: &'a str,
     pub(crate) category: &'a str,
     pub(crate) performers: &'a [&'a str],
-    pub(crate) house: House<'a>,
+    pub(crate) venue: Venue<'a>,
     /// In how many days it begins, in the evening.
     pub(crate) in_days: u64,
     pub(crate) sale: Sale,
 }
 
 /// Its venue.
-pub(crate) struct House<'a> {
+pub(crate) struct Venue<'a> {
     /// A venue plan, as JSON.
     pub(crate) plan: String,
     /// Areas in addition to those of the plan.
@@ -68,7 +68,7 @@ pub(crate) async fn put_on_sale(client: &Client, token: &Token, args: &SaleArgs)
         description: "An evening to try the whole way from the line to the ticket.",
         category: "concert",
         performers: &["The Early Birds"],
-        house: House { plan, areas: &[], city: "Vienna", country: "AT", time_zone: "Europe/Vienna" },
+        venue: Venue { plan, areas: &[], city: "Vienna", country: "AT", time_zone: "Europe/Vienna" },
         in_days: 30,
         sale: Sale {
             method: Some(args.method.clone()),
@@ -101,14 +101,14 @@ fn evening(days: u64) -> anyhow::Result<SystemTime> {
 
 /// Creates a venue, an event and a showtime. The line opens at once, unless the sale has a time.
 pub(crate) async fn put(client: &Client, token: &Token, show: &Show<'_>) -> anyhow::Result<OnSale> {
-    let house = &show.house;
-    let map = plan::import(house.plan.as_bytes())?;
-    let raw: Box<serde_json::value::RawValue> = serde_json::from_str(&house.plan)?;
-    let venue = NewVenue { name: &map.name, city: house.city, country: house.country, plan: &raw, areas: house.areas };
-    let made = match client.create_venue_in_zone(token, &venue, house.time_zone, &client.new_key()).await {
+    let venue = &show.venue;
+    let map = plan::import(venue.plan.as_bytes())?;
+    let raw: Box<serde_json::value::RawValue> = serde_json::from_str(&venue.plan)?;
+    let new = NewVenue { name: &map.name, city: venue.city, country: venue.country, plan: &raw, areas: venue.areas };
+    let made = match client.create_venue_in_zone(token, &new, venue.time_zone, &client.new_key()).await {
         // Gateways and clusters on the first level do not know time zones.
         Err(error) if matches!(error.code(), Some("unknown_field" | "upgrading")) => {
-            client.create_venue(token, &venue, &client.new_key()).await
+            client.create_venue(token, &new, &client.new_key()).await
         }
         made => made,
     };
@@ -118,7 +118,7 @@ pub(crate) async fn put(client: &Client, token: &Token, show: &Show<'_>) -> anyh
         title: show.title.to_owned(),
         description: show.description.to_owned(),
         category: show.category.to_owned(),
-        city: house.city.to_owned(),
+        city: show.venue.city.to_owned(),
         performers: show.performers.iter().map(|&name| name.to_owned()).collect(),
     };
     let event_id = client.create_event(token, &event, &client.new_key()).await.context("the event was refused")?;

@@ -1,37 +1,32 @@
 //! Passes: with them buyers enter the venue, one for each seat or place. Each has a code that doors can check without a
 //! network. `docs/api.md` describes the code for those who write a reader.
 
-use crate::app::App;
-use crate::error::Problem;
+use crate::ground::fault::Fault;
 use aws_lc_rs::signature::{Ed25519KeyPair, KeyPair};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use serde_json::{Value, json};
-use vestibule_cluster::Consistency;
-use vestibule_engine::{
-    AreaId, BoughtView, DirectoryCommand, OrderId, OrderState, Outcome, PassKey, Places, PutPassKeys, RequestId,
-    SeatId, ShowtimeId,
-};
+use vestibule_engine::{AreaId, BoughtView, OrderId, OrderState, PassKey, Places, SeatId, ShowtimeId};
 
 /// The version of the code, its first byte.
 const VERSION: u8 = 1;
 /// The generation of a pass that was never handed on.
 const FIRST_GENERATION: u16 = 1;
 
-/// What a pass is for.
+/// What a pass is for: a seat, or standing room for one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Place {
+pub(crate) enum Spot {
     Seat(SeatId),
     /// One of the places that an order has in an area, counted from 0.
     InArea(AreaId, u16),
 }
 
-impl Place {
+impl Spot {
     /// Its number in the code: a seat's own; the highest bit, 15 bits of the area and 16 of the place for the others.
     const fn number(self) -> u32 {
         match self {
             Self::Seat(seat) => seat.0,
-            Self::InArea(area, place) => 1 << 31 | (area.0 as u32) << 16 | place as u32,
+            Self::InArea(area, spot) => 1 << 31 | (area.0 as u32) << 16 | spot as u32,
         }
     }
 }
@@ -41,7 +36,7 @@ impl Place {
 pub(crate) struct Pass {
     /// `pass_…`, the order and the place.
     pub(crate) id: String,
-    pub(crate) place: Place,
+    pub(crate) spot: Spot,
     pub(crate) generation: u16,
     /// What doors scan; `None` if the pass is void.
     pub(crate) code: Option<String>,
@@ -51,10 +46,10 @@ pub(crate) struct Pass {
 pub(crate) struct PassKeys(Vec<(u8, Ed25519KeyPair)>);
 
 impl PassKeys {
-    fn new(keys: &[PassKey]) -> Result<Self, Problem> {
+    pub(crate) fn new(keys: &[PassKey]) -> Result<Self, Fault> {
         let pair = |key: &PassKey| Ok((key.number, Ed25519KeyPair::from_seed_unchecked(&key.seed)?));
         let pairs = keys.iter().map(pair).collect::<Result<_, aws_lc_rs::error::KeyRejected>>();
-        pairs.map(Self).map_err(Problem::internal)
+        pairs.map(Self).map_err(Fault::internal)
     }
 
     /// All public keys as a JSON Web Key Set. The `kid` is the number in the codes.
@@ -67,63 +62,42 @@ impl PassKeys {
     }
 
     /// The code of a place, signed with the newest key.
-    fn code(&self, showtime: ShowtimeId, order: OrderId, place: Place, generation: u16) -> Result<String, Problem> {
-        let (number, pair) = self.0.last().ok_or_else(|| Problem::internal("there is no pass key"))?;
+    fn code(&self, showtime: ShowtimeId, order: OrderId, spot: Spot, generation: u16) -> Result<String, Fault> {
+        let (number, pair) = self.0.last().ok_or_else(|| Fault::internal("there is no pass key"))?;
         let mut bytes = vec![VERSION, *number];
         bytes.extend(showtime.0.to_be_bytes());
         bytes.extend(order.0.to_be_bytes());
-        bytes.extend(place.number().to_be_bytes());
+        bytes.extend(spot.number().to_be_bytes());
         bytes.extend(generation.to_be_bytes());
-        let signature = pair.try_sign(&bytes).map_err(Problem::internal)?;
+        let signature = pair.try_sign(&bytes).map_err(Fault::internal)?;
         bytes.extend(signature.as_ref());
         Ok(base45(&bytes))
     }
 
     /// The passes of an order: valid ones for what it has once it is paid, then void ones for what was refunded.
-    pub(crate) fn of_order(&self, bought: &BoughtView) -> Result<Vec<Pass>, Problem> {
+    pub(crate) fn of_order(&self, bought: &BoughtView) -> Result<Vec<Pass>, Fault> {
         let BoughtView { order, refunded, .. } = bought;
-        let pass = |place: Place, is_valid: bool| {
+        let pass = |spot: Spot, is_valid: bool| {
             let generation = FIRST_GENERATION;
-            let code = is_valid.then(|| self.code(order.showtime, order.order, place, generation)).transpose()?;
-            Ok(Pass { id: pass_id(order.order, place), place, generation, code })
+            let code = is_valid.then(|| self.code(order.showtime, order.order, spot, generation)).transpose()?;
+            Ok(Pass { id: pass_id(order.order, spot), spot, generation, code })
         };
         let valid = (order.state == OrderState::Completed).then_some(&order.places);
-        let valid = valid.into_iter().flat_map(places).map(|place| pass(place, true));
-        valid.chain(places(refunded).map(|place| pass(place, false))).collect()
-    }
-}
-
-impl App {
-    /// The pass keys. If the cluster has none yet, this makes them.
-    pub(crate) async fn pass_keys(&self) -> Result<PassKeys, Problem> {
-        for consistency in [Consistency::AppliedMin(0), Consistency::Linearizable] {
-            let keys = self.backend.pass_keys(consistency).await?;
-            if !keys.is_empty() {
-                return PassKeys::new(&keys);
-            }
-        }
-        let mut seed = [0; 32];
-        seed[..16].copy_from_slice(&self.ids.draw().to_be_bytes());
-        seed[16..].copy_from_slice(&self.ids.draw().to_be_bytes());
-        let keys = vec![PassKey { number: 1, seed, created_at: self.clock.now() }];
-        let command = DirectoryCommand::PutPassKeys(PutPassKeys { keys });
-        match self.backend.directory(RequestId(self.ids.draw()), command).await?.outcome()? {
-            Outcome::PassKeys { keys } => PassKeys::new(&keys),
-            other => Err(Problem::internal(format!("installing pass keys gave {other:?}"))),
-        }
+        let valid = valid.into_iter().flat_map(spots).map(|spot| pass(spot, true));
+        valid.chain(spots(refunded).map(|spot| pass(spot, false))).collect()
     }
 }
 
 /// Every single seat and place.
-fn places(places: &Places) -> impl Iterator<Item = Place> {
-    let in_area = |&(area, count): &(AreaId, u32)| (0..count).map(move |place| Place::InArea(area, place as u16));
-    places.seats.iter().copied().map(Place::Seat).chain(places.areas.iter().flat_map(in_area))
+fn spots(places: &Places) -> impl Iterator<Item = Spot> {
+    let in_area = |&(area, count): &(AreaId, u32)| (0..count).map(move |spot| Spot::InArea(area, spot as u16));
+    places.seats.iter().copied().map(Spot::Seat).chain(places.areas.iter().flat_map(in_area))
 }
 
 /// The digits of the order's id, and eight for the place.
-fn pass_id(order: OrderId, place: Place) -> String {
+fn pass_id(order: OrderId, spot: Spot) -> String {
     let order = order.to_string();
-    format!("pass_{}{:08x}", order.trim_start_matches("order_"), place.number())
+    format!("pass_{}{:08x}", order.trim_start_matches("order_"), spot.number())
 }
 
 /// RFC 9285: two bytes are three characters, a last one is two. QR codes store these characters in five and a half bits
@@ -155,10 +129,10 @@ mod tests {
     #[test]
     fn every_place_has_a_number_of_its_own() {
         let places = [
-            (Place::Seat(SeatId(7)), 7),
-            (Place::InArea(AreaId(0), 0), 0x8000_0000),
-            (Place::InArea(AreaId(999), 99), 0x83e7_0063),
+            (Spot::Seat(SeatId(7)), 7),
+            (Spot::InArea(AreaId(0), 0), 0x8000_0000),
+            (Spot::InArea(AreaId(999), 99), 0x83e7_0063),
         ];
-        places.iter().for_each(|(place, number)| assert_eq!(place.number(), *number, "{place:?}"));
+        places.iter().for_each(|(spot, number)| assert_eq!(spot.number(), *number, "{spot:?}"));
     }
 }

@@ -122,3 +122,17 @@ impl PaymentProvider for Sandbox {
         &[("tok_ok", true), ("tok_declined", false)]
     }
 }
+
+/// Takes no money. A gateway with this provider gives away what is free, and sells nothing.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct NoPayments;
+
+impl PaymentProvider for NoPayments {
+    fn charge<'a>(&'a self, _: Charge<'a>) -> BoxFuture<'a, Result<PaymentOutcome, ChargeError>> {
+        Box::pin(async { Err(ChargeError::UnknownCard) })
+    }
+
+    fn takes_money(&self) -> bool {
+        false
+    }
+}

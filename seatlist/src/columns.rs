@@ -7,7 +7,7 @@ use vestibule_engine::plan::{is_about_seats, words};
 /// What a column holds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Field {
-    /// A part of the house that has sections.
+    /// A part of the venue that has sections.
     Level,
     Section,
     Row,

@@ -92,7 +92,8 @@ async fn some_leave_and_some_come_late() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_place_that_a_late_buyer_loses_is_noticed() {
+#[ignore = "long: just long"]
+async fn long_a_place_that_a_late_buyer_loses_is_noticed() {
     let report = rush_of_the_absent(Fault::LosesPlaces).await;
     assert!(violated(&report).contains("a ticket keeps its number and place"), "{report}");
     let report = rush_of_the_absent(Fault::PassesOverTheLate).await;
@@ -169,7 +170,8 @@ const FAULTS: &[(Fault, &[&str])] = &[
 ];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn every_broken_promise_is_caught() {
+#[ignore = "long: just long"]
+async fn long_every_broken_promise_is_caught() {
     let runs = stream::iter(FAULTS).map(|&(fault, checks)| async move {
         // If sales are forgotten, there must be so many seats that none of them is sold again. If nobody has to pay,
         // there must be so many buyers that some of them are declined and cancel.

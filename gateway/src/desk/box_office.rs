@@ -1,19 +1,21 @@
 //! The box office: organisers find orders of their house, and help the buyers.
 
+use super::done::{Conclude, Done};
 use super::orders::{OrderHere, ordered};
-use super::{Done, OnTheBill, seat_words};
-use crate::app::App;
-use crate::error::Problem;
-use crate::extract::IdempotencyKey;
-use crate::tokens::Caller;
-use crate::typed;
+use super::seat_words;
+use super::state::Desk;
+use crate::ground::fault::Fault;
+use crate::ground::idempotency::IdempotencyKey;
+use crate::ground::typed;
+use crate::mirror::OnTheBill;
+use crate::tokens::{Caller, PlaceGrant};
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::cmp::Reverse;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     BoughtView, EventFilter, GroupId, OrderFilter, OrderId, OrderState, OrderView, OrganisationId, Places,
-    ReaddressOrder, RenameOrder, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketId, Timestamp,
+    ReaddressOrder, RenameOrder, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketId,
 };
 
 /// The longest page of a list.
@@ -52,11 +54,11 @@ pub(crate) struct OrdersFound {
     pub(crate) next: Option<String>,
 }
 
-impl App {
+impl Desk {
     /// Orders of the caller's house.
-    pub(crate) async fn find_orders(&self, caller: Caller, search: &OrderSearch) -> Result<OrdersFound, Problem> {
+    pub(crate) async fn find_orders(&self, caller: Caller, search: &OrderSearch) -> Result<OrdersFound, Fault> {
         if !(1..=LIMIT_MAX).contains(&search.limit) {
-            return Err(Problem::malformed(format!("limit is not between 1 and {LIMIT_MAX}")).with("field", "limit"));
+            return Err(Fault::Malformed(format!("limit is not between 1 and {LIMIT_MAX}")).of_field("limit"));
         }
         let (organisation, groups) = match search.showtime {
             Some(id) => (self.own_showtime(caller, id).await?.1.info.organisation, vec![id.group()]),
@@ -68,7 +70,7 @@ impl App {
         let text = search.text.trim();
         if text.chars().count() > TEXT_LEN_MAX {
             let detail = format!("a search for orders takes {TEXT_LEN_MAX} characters at most");
-            return Err(Problem::malformed(detail).with("field", "q"));
+            return Err(Fault::Malformed(detail).of_field("q"));
         }
         if let Some(id) = order_named(text) {
             let found = self.find_one(caller, id, search).await?;
@@ -99,9 +101,9 @@ impl App {
     }
 
     /// The order with this id, if it matches the search.
-    async fn find_one(&self, caller: Caller, id: OrderId, search: &OrderSearch) -> Result<OrdersFound, Problem> {
+    async fn find_one(&self, caller: Caller, id: OrderId, search: &OrderSearch) -> Result<OrdersFound, Fault> {
         let found = match self.see_bought(caller, id).await.map(|(here, _)| here) {
-            Err(problem) if !problem.status().is_server_error() => None,
+            Err(fault) if !fault.is_accident() => None,
             found => Some(found?),
         };
         let is_meant = |here: &OrderHere| {
@@ -112,7 +114,7 @@ impl App {
     }
 
     /// Orders of one group before a mark, and the mark after them: its counter is 0 if there are no more.
-    async fn page_of_group(&self, filter: &OrderFilter, mark: OrderId) -> Result<(Vec<BoughtView>, OrderId), Problem> {
+    async fn page_of_group(&self, filter: &OrderFilter, mark: OrderId) -> Result<(Vec<BoughtView>, OrderId), Fault> {
         let (mut found, mut mark, limit) = (Vec::new(), mark, filter.limit as usize);
         for _ in 0..QUESTIONS_MAX {
             if found.len() >= limit || mark.counter() == 0 {
@@ -120,7 +122,7 @@ impl App {
             }
             let limit = (limit - found.len()) as u32;
             let filter = OrderFilter { before: Some(mark), limit, ..filter.clone() };
-            let (orders, next) = self.backend.orders(mark.group(), filter).await?;
+            let (orders, next) = self.cluster.orders(mark.group(), filter).await?;
             found.extend(orders);
             mark = next.unwrap_or(OrderId::new(mark.group(), 0));
         }
@@ -133,7 +135,7 @@ impl App {
         house: OrganisationId,
         only: Option<ShowtimeId>,
         text: &str,
-    ) -> Result<Vec<(ShowtimeId, SeatId)>, Problem> {
+    ) -> Result<Vec<(ShowtimeId, SeatId)>, Fault> {
         if text.is_empty() || text.len() > SEAT_LEN_MAX || text.contains(['@', '\n']) {
             return Ok(Vec::new());
         }
@@ -158,7 +160,7 @@ impl App {
     pub(crate) async fn showtimes_to_come(
         &self,
         house: OrganisationId,
-    ) -> Result<Vec<(ShowtimeId, Arc<OnTheBill>)>, Problem> {
+    ) -> Result<Vec<(ShowtimeId, Arc<OnTheBill>)>, Fault> {
         let now = self.clock.now();
         let filter =
             EventFilter { organisation: Some(house), from: Some(now), limit: EVENTS_MAX, ..EventFilter::default() };
@@ -173,7 +175,7 @@ impl App {
     }
 
     /// An order of the caller's house, and the places that were refunded.
-    pub(crate) async fn see_bought(&self, caller: Caller, id: OrderId) -> Result<(OrderHere, Places), Problem> {
+    pub(crate) async fn see_bought(&self, caller: Caller, id: OrderId) -> Result<(OrderHere, Places), Fault> {
         caller.organiser()?;
         let (here, refunded) = self.find_here(id).await?;
         Ok((here.run_by(caller)?, refunded))
@@ -182,7 +184,7 @@ impl App {
     /// The place in line of the buyer, if there was a line.
     pub(crate) async fn place_before(&self, order: &OrderView) -> Option<u64> {
         let query = ShardQuery::Ticket { showtime: order.showtime, number: order.ticket? };
-        match self.backend.ask_shard(order.order.group(), &query, Consistency::AppliedMin(0)).await {
+        match self.cluster.ask_shard(order.order.group(), &query, Consistency::AppliedMin(0)).await {
             Ok((ShardAnswer::Ticket(ticket), _)) => ticket?.place,
             _ => None,
         }
@@ -195,7 +197,7 @@ impl App {
         id: OrderId,
         (email, name): (Option<&str>, Option<&str>),
         key: &IdempotencyKey,
-    ) -> Result<Done<OrderHere>, Problem> {
+    ) -> Result<Done<OrderHere>, Fault> {
         let organiser = caller.organiser()?;
         let email = email.map(typed::address).transpose()?;
         let name = name.map(typed::buyer).transpose()?;
@@ -203,28 +205,27 @@ impl App {
         let mut changed = None;
         if let Some(email) = email {
             let command = ShardCommand::ReaddressOrder(ReaddressOrder { order: id, email });
-            let applied = self.backend.shard(id.group(), key.request(self, organiser.user), command).await?;
+            let applied = self.cluster.shard(id.group(), key.request(&*self.ids, organiser.user), command).await?;
             changed = Some(applied.done(None, ordered)?);
         }
         if let Some(name) = &name {
             let command = ShardCommand::RenameOrder(RenameOrder { order: id, name: name.clone() });
-            let request = key.step("name").request(self, organiser.user);
-            changed = Some(self.backend.shard(id.group(), request, command).await?.done(None, ordered)?);
+            let request = key.step("name").request(&*self.ids, organiser.user);
+            changed = Some(self.cluster.shard(id.group(), request, command).await?.done(None, ordered)?);
         }
-        let changed = changed.ok_or_else(|| Problem::malformed("neither an email nor a name is given"))?;
+        let changed = changed.ok_or_else(|| Fault::Malformed("neither an email nor a name is given".to_owned()))?;
         Ok(changed.map(|order| OrderHere { order, name: name.or(before.name), showtime: before.showtime }))
     }
 
-    /// A link that opens the tickets of an order on any device, and when it expires. It acts for the buyer: like the
-    /// link to a place in line it opens all that they have in this showtime, and nothing else of theirs.
-    pub(crate) async fn link_order(&self, caller: Caller, id: OrderId) -> Result<(String, Timestamp), Problem> {
+    /// What a link opens that shows the tickets of an order on any device. It acts for the buyer: like the link to a place
+    /// in line it opens all that they have in this showtime, and nothing else of theirs.
+    pub(crate) async fn share_order(&self, caller: Caller, id: OrderId) -> Result<PlaceGrant, Fault> {
         let organiser = caller.organiser()?;
         let OrderHere { order, showtime, .. } = self.see_bought(caller, id).await?.0;
         tracing::info!(order = %id, by = %organiser.user, "a link to the tickets of an order was made");
-        let buyer = Caller { user: order.user, is_guest: false, staff: None, by_cookie: false, ..caller };
+        let owner = Caller { user: order.user, is_guest: false, staff: None, by_cookie: false, ..caller };
         let ticket = TicketId { showtime: order.showtime, number: order.ticket.unwrap_or_default() };
-        let (token, ends_at) = self.tokens.place(buyer, ticket, 0, showtime.info.starts_at).await?;
-        Ok((self.site().url(&format!("/place/{token}?order={id}")), ends_at))
+        Ok(PlaceGrant { owner, ticket, position: 0, starts_at: showtime.info.starts_at })
     }
 }
 
@@ -235,10 +236,10 @@ fn order_named(text: &str) -> Option<OrderId> {
 }
 
 /// The order before which each group continues: from the cursor, or from its newest order.
-fn marks_of(cursor: Option<&str>, groups: &[GroupId]) -> Result<Vec<OrderId>, Problem> {
+fn marks_of(cursor: Option<&str>, groups: &[GroupId]) -> Result<Vec<OrderId>, Fault> {
     let Some(cursor) = cursor else { return Ok(groups.iter().map(|&group| OrderId::new(group, u64::MAX)).collect()) };
     let counters: Option<Vec<u64>> = cursor.split('-').map(|mark| u64::from_str_radix(mark, 16).ok()).collect();
-    let fault = || Problem::malformed("the cursor is not that of this list").with("field", "cursor");
+    let fault = || Fault::Malformed("the cursor is not that of this list".to_owned()).of_field("cursor");
     let counters = counters.filter(|counters| counters.len() == groups.len()).ok_or_else(fault)?;
     Ok(groups.iter().zip(counters).map(|(&group, counter)| OrderId::new(group, counter)).collect())
 }

@@ -1,37 +1,35 @@
 //! Channels: seats reserved for people who have a code, or who work for the house.
 
-use crate::app::App;
-use crate::error::Problem;
+use super::state::Desk;
+use crate::ground::fault::{Fault, out_of_bounds};
+use crate::ground::typed::check_line;
 use crate::mirror::Showtime;
-use crate::session::code_cookie;
 use crate::tokens::Caller;
-use crate::typed::{check_line, out_of_bounds};
-use http::HeaderValue;
-use vestibule_engine::{ShowtimeId, Timestamp};
+use vestibule_engine::{SeatId, ShowtimeId, Timestamp};
 
 /// A channel that the caller may use: a value exists only after the check.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Channel(String);
 
 impl Channel {
-    pub(crate) fn into_name(self) -> String {
-        self.0
-    }
-
     pub(crate) fn name(&self) -> &str {
         &self.0
+    }
+
+    pub(crate) fn into_name(self) -> String {
+        self.0
     }
 }
 
 /// A code for an organiser to pass on.
-pub(crate) struct Code {
+pub(crate) struct MadeCode {
     pub(crate) code: String,
     pub(crate) until: Timestamp,
     /// A link to the showtime's page, which opens the channel.
     pub(crate) url: String,
 }
 
-impl App {
+impl Desk {
     /// The channel that the caller names, or has a code for.
     pub(crate) async fn channel(
         &self,
@@ -39,33 +37,36 @@ impl App {
         id: ShowtimeId,
         named: Option<String>,
         code: Option<&str>,
-    ) -> Result<Option<Channel>, Problem> {
+    ) -> Result<Option<Channel>, Fault> {
         let named = named.filter(|named| !named.is_empty());
         let Some(code) = code else {
             let Some(named) = named else { return Ok(None) };
             if caller.is_staff_of(self.mirror.showtime(id).await?.info.organisation) {
                 return Ok(Some(Channel(named)));
             }
-            let detail = "the seats of a channel are for those who have a code for it";
-            return Err(Problem::forbidden("code_required", detail).with("field", "code"));
+            return Err(Fault::CodeRequired);
         };
         let opened = self.tokens.channel_of(id, code).await?.map(|(channel, _)| channel);
         match opened {
             Some(opened) if named.is_none_or(|named| named == opened) => Ok(Some(Channel(opened))),
-            _ => Err(no_such_code()),
+            _ => Err(Fault::NoSuchCode),
         }
     }
 
     /// The channel of the code in a browser's cookie. `None` if the code has expired.
-    pub(crate) async fn channel_kept(&self, id: ShowtimeId, code: Option<&String>) -> Result<Option<Channel>, Problem> {
+    pub(crate) async fn channel_kept(&self, id: ShowtimeId, code: Option<&String>) -> Result<Option<Channel>, Fault> {
         let Some(code) = code else { return Ok(None) };
         Ok(self.tokens.channel_of(id, code).await?.map(|(channel, _)| Channel(channel)))
     }
 
-    /// The cookie that stores a code in the browser.
-    pub(crate) async fn keep_code(&self, id: ShowtimeId, code: &str) -> Result<HeaderValue, Problem> {
-        let (_, until) = self.tokens.channel_of(id, code).await?.ok_or_else(no_such_code)?;
-        code_cookie(self, id, code, until.0 / 1_000)
+    /// Until when a code opens its channel.
+    pub(crate) async fn end_of_code(&self, id: ShowtimeId, code: &str) -> Result<Timestamp, Fault> {
+        Ok(self.tokens.channel_of(id, code).await?.ok_or(Fault::NoSuchCode)?.1)
+    }
+
+    /// The free seats of a channel.
+    pub(crate) async fn seats_of_channel(&self, id: ShowtimeId, channel: &Channel) -> Result<Vec<SeatId>, Fault> {
+        Ok(self.cluster.kept_seats(id, &channel.0).await?)
     }
 
     /// Makes a code for a channel. By default it expires when the show begins.
@@ -74,7 +75,7 @@ impl App {
         showtime: &Showtime,
         channel: &str,
         until: Option<Timestamp>,
-    ) -> Result<Code, Problem> {
+    ) -> Result<MadeCode, Fault> {
         check_line("channel", channel)?;
         let until = until.unwrap_or(showtime.info.starts_at);
         if until <= self.clock.now() {
@@ -88,10 +89,6 @@ impl App {
         })?;
         let encoded: String = form_urlencoded::byte_serialize(code.as_bytes()).collect();
         let url = self.site().url(&format!("/showtimes/{}?code={encoded}", showtime.id()));
-        Ok(Code { code, until, url })
+        Ok(MadeCode { code, until, url })
     }
-}
-
-fn no_such_code() -> Problem {
-    Problem::forbidden("no_such_code", "this code does not exist, or has expired").with("field", "code")
 }

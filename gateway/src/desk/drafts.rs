@@ -1,62 +1,30 @@
 //! Drafts: showtimes in preparation. A house saves them step by step, nobody else sees them, and publishing puts them
 //! on sale.
 //!
-//! A draft has the id that its showtime will have. The directory stores the [`Plan`] as text, and does not read it.
+//! A draft has the id that its showtime will have. The directory stores the [`Outline`] as text, and does not read it.
 
+use super::done::{Conclude, Done};
+use super::events::check_details;
+use super::outline::{AccessibleHours, Gap, Outline};
+use super::overlap::Named;
 use super::selling::prices_of;
-use super::{Done, Named};
-use crate::app::App;
-use crate::error::Problem;
-use crate::extract::{IdempotencyKey, Organiser, step};
-use crate::layout::Layout;
-use crate::mirror::no_such_showtime;
-use crate::tokens::Caller;
-use crate::wire::time_text;
-use http::StatusCode;
-use serde::{Deserialize, Serialize};
+use super::settings::SaleChange;
+use super::state::Desk;
+use crate::ground::fault::{Fault, no_such_showtime, out_of_bounds};
+use crate::ground::idempotency::{IdempotencyKey, step};
+use crate::mirror::Layout;
+use crate::tokens::{Caller, Organiser};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Currency, DirectoryAnswer, DirectoryCommand, DirectoryQuery, DraftRecord, DropDraft, EventDetails, EventId, Method,
-    Money, OrganisationId, Outcome, Planned, PlannedDate, PublishDraft, PutDraft, Refusal, RequestId, Sale, ShowtimeId,
+    DirectoryAnswer, DirectoryCommand, DirectoryQuery, DraftRecord, DropDraft, EventDetails, EventId, Money,
+    OrganisationId, Outcome, Planned, PlannedDate, PublishDraft, PutDraft, Refusal, RequestId, ShowtimeId,
     ShowtimeState, Timestamp, VenueId,
 };
 
 /// The most showtimes of one draft.
 const DATES_MAX: usize = 100;
-
-/// What is planned so far, stored as JSON: every new member needs a default, and none is ever renamed.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-#[serde(default)]
-pub(crate) struct Plan {
-    /// The details of the event, if the draft creates it.
-    pub(crate) event: EventDetails,
-    pub(crate) venue: Option<VenueId>,
-    /// The IANA name of the time zone in which times were entered, until the venue has one.
-    pub(crate) zone: Option<String>,
-    /// When the show begins. Each date becomes a showtime of its own.
-    pub(crate) dates: Vec<Timestamp>,
-    pub(crate) currency: Option<Currency>,
-    /// By category. Categories without a price yet are missing.
-    pub(crate) prices: BTreeMap<String, Money>,
-    /// Its times are those of the first showtime. Sales of the others end as long before they begin.
-    pub(crate) sale: Sale,
-    pub(crate) accessible: Option<AccessibleHours>,
-    /// Warnings about the file from which the venue was made: where, and what.
-    pub(crate) notes: Vec<[String; 2]>,
-    /// Whether an organiser has set the pace of the line. Until then it is derived from the venue's size.
-    pub(crate) has_pace: bool,
-    /// The showtime of which this is a copy. What that keeps back when the draft is published is kept back here too,
-    /// if both have the same layout.
-    pub(crate) original: Option<ShowtimeId>,
-}
-
-/// See [`SaleInput::accessible_opens_hours`](crate::wire::SaleInput::accessible_opens_hours).
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct AccessibleHours {
-    pub(crate) hours: Option<u32>,
-}
 
 /// A draft as its house sees it.
 #[derive(Debug, Clone)]
@@ -67,7 +35,18 @@ pub(crate) struct Draft {
     pub(crate) event: Option<EventId>,
     pub(crate) changed_at: Timestamp,
     pub(crate) version: u64,
-    pub(crate) plan: Plan,
+    pub(crate) outline: Outline,
+}
+
+/// Any part of a draft. What is `None` stays as it is.
+pub(crate) struct DraftChange {
+    /// The details of a new event.
+    pub(crate) event: Option<EventDetails>,
+    pub(crate) venue: Option<VenueId>,
+    pub(crate) dates: Option<Vec<Timestamp>>,
+    /// By category.
+    pub(crate) prices: Option<BTreeMap<String, Money>>,
+    pub(crate) sale: SaleChange,
 }
 
 /// What an organiser has answered to the questions that publishing can raise.
@@ -79,142 +58,62 @@ pub(crate) struct Answers {
     pub(crate) named: Option<Named>,
 }
 
-/// What is missing before a draft can be published.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Gap {
-    /// The event has no title.
-    Title,
-    /// There is no date.
-    Date,
-    /// A date has passed.
-    Passed(Timestamp),
-    /// No venue is chosen.
-    House,
-    /// A category of the venue has no price.
-    Price(String),
-    /// The line would open after the sale of one of the dates has ended.
-    OpensLate,
-    /// The sale has ended already.
-    Ended,
-}
-
-impl Gap {
-    /// The field that it is about, as the API names it.
-    pub(crate) fn field(&self) -> String {
-        match self {
-            Self::Title => "event.title".to_owned(),
-            Self::Date | Self::Passed(_) => "startsAt".to_owned(),
-            Self::House => "venueId".to_owned(),
-            Self::Price(category) => format!("prices.{category}"),
-            Self::OpensLate => "sale.opensAt".to_owned(),
-            Self::Ended => "sale.closesAt".to_owned(),
-        }
-    }
-
-    pub(crate) fn detail(&self) -> String {
-        match self {
-            Self::Title => "the event needs a title".to_owned(),
-            Self::Date => "it needs a date".to_owned(),
-            Self::Passed(at) => format!("{} has passed", time_text(*at)),
-            Self::House => "it needs a venue".to_owned(),
-            Self::Price(_) => "every category needs a price".to_owned(),
-            Self::OpensLate => "the sale has ended by then".to_owned(),
-            Self::Ended => "this has passed".to_owned(),
-        }
-    }
-
-    fn problem(&self) -> Problem {
-        let (field, code) =
-            (self.field(), if let Self::Price(_) = self { "price_missing" } else { "draft_incomplete" });
-        Problem::unprocessable(code, format!("{field}: {}", self.detail())).with("field", field)
-    }
-}
-
-impl Plan {
-    /// The settings of the sale of one date.
-    fn sale_on(&self, date: Timestamp) -> Sale {
-        let first = self.dates.first().copied().unwrap_or(date);
-        let zone = crate::zones::named(self.zone.as_deref());
-        // As long before or after the start as on the first date, by the clock of the venue: noon stays noon when the clocks
-        // change in between.
-        let moved = |closes_at| {
-            let [closes, first, date] = [closes_at, first, date].map(|at| crate::zones::local(at, &zone));
-            crate::zones::instant(closes?.checked_add(date?.duration_since(first?)).ok()?, &zone)
-        };
-        let closes_at =
-            self.sale.closes_at.and_then(|at| if date == first { Some(at) } else { moved(at) }).unwrap_or(date);
-        Sale { closes_at: Some(closes_at), ..self.sale.clone() }
-    }
-
-    /// What is missing, in the order of the planner's steps.
-    pub(crate) fn gaps(&self, is_new_event: bool, layout: Option<&Layout>, now: Timestamp) -> Vec<Gap> {
-        let mut gaps = Vec::new();
-        gaps.extend((is_new_event && self.event.title.trim().is_empty()).then_some(Gap::Title));
-        gaps.extend(self.dates.is_empty().then_some(Gap::Date));
-        gaps.extend(self.dates.iter().filter(|date| **date <= now).map(|date| Gap::Passed(*date)));
-        match layout {
-            None => gaps.push(Gap::House),
-            Some(layout) => {
-                let names = layout.map.categories.iter().map(|category| &category.name);
-                gaps.extend(names.filter(|name| !self.prices.contains_key(*name)).cloned().map(Gap::Price));
-            }
-        }
-        let sales: Vec<Sale> = self.dates.iter().map(|&date| self.sale_on(date)).collect();
-        let opens_late = |sale: &Sale| sale.opens_at.max(sale.prequeue_at).is_some_and(|at| Some(at) >= sale.closes_at);
-        gaps.extend(sales.iter().any(opens_late).then_some(Gap::OpensLate));
-        // If the date itself has passed, the end of the sale is not mentioned as well.
-        let is_over = |(sale, date): (&Sale, &Timestamp)| *date > now && sale.closes_at <= Some(now);
-        gaps.extend(sales.iter().zip(&self.dates).any(is_over).then_some(Gap::Ended));
-        gaps
-    }
-
-    /// Sets the venue, and drops prices for categories that it does not have.
-    pub(crate) fn take_house(&mut self, venue: VenueId, layout: &Layout) {
-        self.venue = Some(venue);
-        self.prices.retain(|name, _| layout.map.categories.iter().any(|category| category.name == *name));
-        if !self.has_pace {
-            // At this pace the venue sells out in half an hour, if everybody in line takes one seat.
-            let places = layout.map.areas.iter().map(|area| area.capacity).sum::<u32>();
-            let seats = u32::try_from(layout.map.seat_count()).unwrap_or(u32::MAX).saturating_add(places);
-            let admission = &mut self.sale.admission;
-            admission.rate_per_minute = (seats / 30).clamp(10, 2_000);
-            admission.active_max = admission.rate_per_minute * 3 / 2;
-        }
-    }
-}
-
-/// The default settings of a sale that is planned on the pages. They suit most venues.
-pub(crate) fn good_sale() -> Sale {
-    let sale = Sale::default();
-    Sale {
-        method: Method::Draw,
-        prevent_orphans: true,
-        hold_total_max: vestibule_engine::Millis(sale.hold_ttl.0 * 11),
-        ..sale
-    }
-}
-
-fn read(record: DraftRecord) -> Result<Draft, Problem> {
-    let mut plan: Plan = serde_json::from_str(&record.plan).map_err(Problem::internal)?;
+fn read(record: DraftRecord) -> Result<Draft, Fault> {
+    let mut outline: Outline = serde_json::from_str(&record.plan).map_err(Fault::internal)?;
     // A date that was given twice is one evening.
     let mut known = BTreeSet::new();
-    plan.dates.retain(|date| known.insert(*date));
+    outline.dates.retain(|date| known.insert(*date));
     let DraftRecord { showtime, organisation, event, changed_at, version, .. } = record;
-    Ok(Draft { id: showtime, organisation, event, changed_at, version, plan })
+    Ok(Draft { id: showtime, organisation, event, changed_at, version, outline })
 }
 
-impl App {
+impl Desk {
     /// A draft of the caller's house. For other houses it does not exist.
-    pub(crate) async fn own_draft(&self, caller: Caller, id: ShowtimeId) -> Result<Draft, Problem> {
+    pub(crate) async fn own_draft(&self, caller: Caller, id: ShowtimeId) -> Result<Draft, Fault> {
         let organiser = caller.organiser()?;
-        let record = self.backend.draft(id).await?;
+        let record = self.cluster.draft(id).await?;
         let record = record.filter(|record| organiser.must_own(record.organisation).is_ok());
         read(*record.ok_or_else(no_such_showtime)?)
     }
 
+    /// The same, but a showtime that was published is told apart from one that does not exist.
+    pub(crate) async fn unpublished_draft(&self, caller: Caller, id: ShowtimeId) -> Result<Draft, Fault> {
+        match self.own_draft(caller, id).await {
+            Err(fault) if fault.is_absence() => {
+                self.own_showtime(caller, id).await?;
+                Err(Fault::AlreadyOnSale)
+            }
+            draft => draft,
+        }
+    }
+
+    /// Applies a change to what a draft says. Nothing is stored.
+    pub(crate) async fn revise(&self, caller: Caller, outline: &mut Outline, change: DraftChange) -> Result<(), Fault> {
+        let organiser = caller.organiser()?;
+        change.sale.check()?;
+        if let Some(event) = change.event {
+            check_details(&event)?;
+            outline.event = event;
+        }
+        if let Some(dates) = change.dates {
+            outline.dates = dates;
+        }
+        if let Some(prices) = change.prices {
+            outline.currency = prices.values().next().map(|price| price.currency).or(outline.currency);
+            outline.prices = prices;
+        }
+        if let Some(venue) = change.venue {
+            let layout = self.mirror.layout(venue).await?;
+            organiser.must_own(layout.organisation)?;
+            outline.has_pace = true;
+            outline.take_venue(venue, &layout);
+        }
+        outline.change_sale(change.sale)
+    }
+
     /// The drafts of a house, the one changed last first.
-    pub(crate) async fn drafts_of(&self, house: OrganisationId) -> Result<Vec<Draft>, Problem> {
-        let drafts: Result<Vec<_>, _> = self.backend.drafts(house).await?.into_iter().map(read).collect();
+    pub(crate) async fn drafts_of(&self, house: OrganisationId) -> Result<Vec<Draft>, Fault> {
+        let drafts: Result<Vec<_>, _> = self.cluster.drafts(house).await?.into_iter().map(read).collect();
         let mut drafts = drafts?;
         drafts.sort_by_key(|draft| (std::cmp::Reverse(draft.changed_at), draft.id));
         Ok(drafts)
@@ -226,22 +125,22 @@ impl App {
         caller: Caller,
         key: &IdempotencyKey,
         event: Option<EventId>,
-        plan: &Plan,
-    ) -> Result<Done<ShowtimeId>, Problem> {
+        outline: &Outline,
+    ) -> Result<Done<ShowtimeId>, Fault> {
         let organiser = caller.organiser()?;
-        self.put_draft(organiser, key, organiser.organisation()?, None, event, plan).await
+        self.put_draft(organiser, key, organiser.organisation()?, None, event, outline).await
     }
 
-    /// Saves changes to a draft, unless it was changed by somebody else in the meantime: 412.
+    /// Saves changes to a draft, unless it was changed by somebody else in the meantime.
     pub(crate) async fn keep_draft(
         &self,
         caller: Caller,
         key: &IdempotencyKey,
         draft: &Draft,
-    ) -> Result<Done<ShowtimeId>, Problem> {
+    ) -> Result<Done<ShowtimeId>, Fault> {
         let organiser = caller.organiser()?;
         let known = Some((draft.id, draft.version));
-        self.put_draft(organiser, key, draft.organisation, known, draft.event, &draft.plan).await
+        self.put_draft(organiser, key, draft.organisation, known, draft.event, &draft.outline).await
     }
 
     async fn put_draft(
@@ -251,18 +150,18 @@ impl App {
         organisation: OrganisationId,
         known: Option<(ShowtimeId, u64)>,
         event: Option<EventId>,
-        plan: &Plan,
-    ) -> Result<Done<ShowtimeId>, Problem> {
-        if plan.dates.len() > DATES_MAX {
-            let reason = format!("{} dates are more than {DATES_MAX}", plan.dates.len());
-            return Err(crate::typed::out_of_bounds("startsAt", reason));
+        outline: &Outline,
+    ) -> Result<Done<ShowtimeId>, Fault> {
+        if outline.dates.len() > DATES_MAX {
+            let reason = format!("{} dates are more than {DATES_MAX}", outline.dates.len());
+            return Err(out_of_bounds("startsAt", reason));
         }
-        let plan = serde_json::to_string(plan).map_err(Problem::internal)?;
-        // The plan is written as a whole, so it must be based on the stored version.
+        let plan = serde_json::to_string(outline).map_err(Fault::internal)?;
+        // The outline is written as a whole, so it must be based on the stored version.
         let (draft, expected_version) = known.unzip();
         let put = PutDraft { by: organiser.user, organisation, draft, expected_version, event, plan };
-        let request = key.step("draft").request(self, organiser.user);
-        self.backend.directory(request, DirectoryCommand::PutDraft(put)).await?.done(None, |outcome| match outcome {
+        let request = key.step("draft").request(&*self.ids, organiser.user);
+        self.cluster.directory(request, DirectoryCommand::PutDraft(put)).await?.done(None, |outcome| match outcome {
             Outcome::DraftStored { draft, .. } => Ok(draft),
             other => Err(other),
         })
@@ -274,24 +173,18 @@ impl App {
         caller: Caller,
         key: &IdempotencyKey,
         id: ShowtimeId,
-    ) -> Result<Done<()>, Problem> {
+    ) -> Result<Done<()>, Fault> {
         let organiser = caller.organiser()?;
-        let request = key.step("drop").request(self, organiser.user);
-        match self.own_draft(caller, id).await {
-            Err(problem) if problem.status() == StatusCode::NOT_FOUND => {
-                self.own_showtime(caller, id).await?;
-                return Err(already_on_sale());
-            }
-            draft => drop(draft?),
-        }
+        let request = key.step("drop").request(&*self.ids, organiser.user);
+        self.unpublished_draft(caller, id).await?;
         let drop = DirectoryCommand::DropDraft(DropDraft { by: organiser.user, draft: id });
-        self.backend.directory(request, drop).await?.done(None, |outcome| match outcome {
+        self.cluster.directory(request, drop).await?.done(None, |outcome| match outcome {
             Outcome::Done => Ok(()),
             other => Err(other),
         })
     }
 
-    /// Publishes a draft: puts it on sale on all of its dates. 412 if it was changed after the version `seen`, and 409
+    /// Publishes a draft: puts it on sale on all of its dates. Refused if it was changed after the version `seen`, or
     /// if there is a question that `answers` leaves open. Returns the id of its first showtime. If repeated, it finishes
     /// the steps that are left.
     pub(crate) async fn publish_draft(
@@ -301,47 +194,47 @@ impl App {
         id: ShowtimeId,
         seen: Option<u64>,
         answers: &Answers,
-    ) -> Result<Done<ShowtimeId>, Problem> {
+    ) -> Result<Done<ShowtimeId>, Fault> {
         let organiser = caller.organiser()?;
-        let request = key.step("publish").request(self, organiser.user);
+        let request = key.step("publish").request(&*self.ids, organiser.user);
         let draft = match self.own_draft(caller, id).await {
-            Err(problem) if problem.status() == StatusCode::NOT_FOUND => {
+            Err(fault) if fault.is_absence() => {
                 return self.finish_published(organiser, id).await;
             }
             draft => draft?,
         };
-        let (plan, now) = (&self.in_its_zone(draft.plan.clone()).await?, self.clock.now());
-        let layout = match plan.venue {
+        let (outline, now) = (&self.in_its_zone(draft.outline.clone()).await?, self.clock.now());
+        let layout = match outline.venue {
             Some(venue) => Some(self.mirror.layout(venue).await?),
             None => None,
         };
-        if let Some(gap) = plan.gaps(draft.event.is_none(), layout.as_deref(), now).first() {
-            return Err(gap.problem());
+        if let Some(gap) = outline.gaps(draft.event.is_none(), layout.as_deref(), now).first() {
+            return Err(gap.fault());
         }
-        let (Some(venue), Some(layout)) = (plan.venue, layout) else { return Err(Gap::House.problem()) };
+        let (Some(venue), Some(layout)) = (outline.venue, layout) else { return Err(Gap::Venue.fault()) };
         organiser.must_own(layout.organisation)?;
-        if let Some(at) = plan.sale.opens_at.filter(|at| *at <= now && !answers.opens_now) {
-            return Err(opening_passed(at));
+        if let Some(at) = outline.sale.opens_at.filter(|at| *at <= now && !answers.opens_now) {
+            return Err(Fault::OpeningPassed(at));
         }
         self.check_named(caller, answers.named.as_ref()).await?;
         let date = |&starts_at: &Timestamp| PlannedDate {
             starts_at,
-            sale: plan.sale_on(starts_at),
+            sale: outline.sale_on(starts_at),
             draw_secret: self.draw_secret(),
         };
         let publish = PublishDraft {
             by: organiser.user,
             draft: id,
             expected_version: Some(seen.unwrap_or(draft.version)),
-            event: draft.event.is_none().then(|| plan.event.clone()),
+            event: draft.event.is_none().then(|| outline.event.clone()),
             venue,
             seat_map_version: Some(layout.seat_map_version),
-            prices: prices_of(&layout, plan.prices.clone())?,
-            dates: plan.dates.iter().map(date).collect(),
+            prices: prices_of(&layout, outline.prices.clone())?,
+            dates: outline.dates.iter().map(date).collect(),
         };
-        let accessible = plan.accessible.map(|accessible| accessible.hours);
+        let accessible = outline.accessible.map(|accessible| accessible.hours);
         let applied = self
-            .schedule(request, Planned::Draft(publish), &layout, accessible, answers.named.as_ref(), plan.original)
+            .schedule(request, Planned::Draft(publish), &layout, accessible, answers.named.as_ref(), outline.original)
             .await?;
         self.note_layout(venue, &applied.result);
         if applied.result == Err(Refusal::NoSuchShowtime) {
@@ -349,7 +242,7 @@ impl App {
             return self.finish_published(organiser, id).await;
         }
         if applied.result == Err(Refusal::VenueTaken) {
-            return Err(self.venue_taken(venue, &plan.dates).await);
+            return Err(self.venue_taken(venue, &outline.dates).await);
         }
         let done = applied.done(None, |outcome| match outcome {
             Outcome::DraftPublished { showtimes } => Ok(showtimes),
@@ -368,24 +261,24 @@ impl App {
         &self,
         organiser: Organiser,
         id: ShowtimeId,
-    ) -> Result<Done<ShowtimeId>, Problem> {
+    ) -> Result<Done<ShowtimeId>, Fault> {
         let query = DirectoryQuery::Showtime(id);
-        let record = match self.backend.ask_directory(&query, Consistency::Linearizable).await? {
+        let record = match self.cluster.ask_directory(&query, Consistency::Linearizable).await? {
             DirectoryAnswer::Showtime(Some(record)) => record,
             _ => return Err(no_such_showtime()),
         };
         organiser.must_own(record.organisation)?;
         let query = DirectoryQuery::Showtimes(record.event);
         let DirectoryAnswer::Showtimes(mut left) =
-            self.backend.ask_directory(&query, Consistency::Linearizable).await?
+            self.cluster.ask_directory(&query, Consistency::Linearizable).await?
         else {
-            return Err(Problem::internal("asking for showtimes gave something else"));
+            return Err(Fault::internal("asking for showtimes gave something else"));
         };
         left.retain(|record| record.state == ShowtimeState::Provisioning);
         for record in left {
             let layout = self.mirror.layout(record.venue).await?;
             let request = step(RequestId(record.showtime.0.into()), "finished");
-            let hours = self.backend.scheduled_hours(record.showtime).await?;
+            let hours = self.cluster.scheduled_hours(record.showtime).await?;
             self.set_up(request, &record, &layout, Some(hours)).await?;
         }
         Ok(Done { value: id, replayed: true, index: 0 })
@@ -398,40 +291,40 @@ impl App {
         key: &IdempotencyKey,
         id: ShowtimeId,
         dates: Vec<Timestamp>,
-    ) -> Result<Done<ShowtimeId>, Problem> {
-        let (event, plan, first) = match self.own_draft(caller, id).await {
-            Err(problem) if problem.status() == StatusCode::NOT_FOUND => self.plan_of(caller, id).await?,
+    ) -> Result<Done<ShowtimeId>, Fault> {
+        let (event, outline, first) = match self.own_draft(caller, id).await {
+            Err(fault) if fault.is_absence() => self.outline_of(caller, id).await?,
             draft => {
                 let draft = draft?;
-                let first = draft.plan.dates.first().copied();
-                (draft.event, draft.plan, first)
+                let first = draft.outline.dates.first().copied();
+                (draft.event, draft.outline, first)
             }
         };
-        let mut plan = self.in_its_zone(plan).await?;
+        let mut outline = self.in_its_zone(outline).await?;
         let now = self.clock.now();
         // An opening in the past is not copied.
-        if plan.sale.opens_at.is_some_and(|at| at <= now) {
-            (plan.sale.prequeue_at, plan.sale.opens_at, plan.sale.beacon) = (None, None, None);
+        if outline.sale.opens_at.is_some_and(|at| at <= now) {
+            (outline.sale.prequeue_at, outline.sale.opens_at, outline.sale.beacon) = (None, None, None);
         }
-        plan.sale.closes_at = match (first, dates.first()) {
-            (Some(first), Some(&date)) => Plan { dates: vec![first], ..plan.clone() }.sale_on(date).closes_at,
+        outline.sale.closes_at = match (first, dates.first()) {
+            (Some(first), Some(&date)) => Outline { dates: vec![first], ..outline.clone() }.sale_on(date).closes_at,
             _ => None,
         };
-        plan.dates = dates;
-        self.begin_draft(caller, key, event, &plan).await
+        outline.dates = dates;
+        self.begin_draft(caller, key, event, &outline).await
     }
 
-    /// The plan from which a showtime could have been made, and when it begins.
-    async fn plan_of(
+    /// The outline from which a showtime could have been made, and when it begins.
+    async fn outline_of(
         &self,
         caller: Caller,
         id: ShowtimeId,
-    ) -> Result<(Option<EventId>, Plan, Option<Timestamp>), Problem> {
+    ) -> Result<(Option<EventId>, Outline, Option<Timestamp>), Fault> {
         let (_, showtime) = self.own_showtime(caller, id).await?;
         let (info, layout) = (&showtime.info, &showtime.layout);
         let names = layout.map.categories.iter().map(|category| category.name.clone());
         let hours = self.accessible_hours(&showtime).await?;
-        let plan = Plan {
+        let outline = Outline {
             venue: Some(info.venue),
             currency: info.prices.first().map(|price| price.currency),
             prices: names.zip(info.prices.iter().copied()).collect(),
@@ -439,77 +332,27 @@ impl App {
             accessible: Some(AccessibleHours { hours }),
             has_pace: true,
             original: Some(id),
-            ..Plan::default()
+            ..Outline::default()
         };
-        Ok((Some(info.event), plan, Some(info.starts_at)))
+        Ok((Some(info.event), outline, Some(info.starts_at)))
     }
 
-    /// The plan with the time zone of its venue, if that has one.
-    async fn in_its_zone(&self, mut plan: Plan) -> Result<Plan, Problem> {
-        if let Some(query) = plan.venue.map(DirectoryQuery::VenueDetails)
+    /// The outline with the time zone of its venue, if that has one.
+    async fn in_its_zone(&self, mut outline: Outline) -> Result<Outline, Fault> {
+        if let Some(query) = outline.venue.map(DirectoryQuery::VenueDetails)
             && let DirectoryAnswer::VenueDetails(Some(venue)) =
-                self.backend.ask_directory(&query, Consistency::Linearizable).await?
+                self.cluster.ask_directory(&query, Consistency::Linearizable).await?
         {
-            plan.zone = venue.time_zone.or(plan.zone);
+            outline.zone = venue.time_zone.or(outline.zone);
         }
-        Ok(plan)
+        Ok(outline)
     }
 
     /// The layout of a draft's venue, if one is chosen.
-    pub(crate) async fn house_of(&self, plan: &Plan) -> Result<Option<Arc<Layout>>, Problem> {
-        match plan.venue {
+    pub(crate) async fn layout_of(&self, outline: &Outline) -> Result<Option<Arc<Layout>>, Fault> {
+        match outline.venue {
             Some(venue) => self.mirror.layout(venue).await.map(Some),
             None => Ok(None),
         }
-    }
-}
-
-/// The problem for publishing a draft whose planned opening has passed meanwhile. It would open at once, while everybody
-/// was told another time, and a draw would be held among nobody.
-fn opening_passed(at: Timestamp) -> Problem {
-    let detail = format!("{} has passed: plan another opening, or open now with openNow", time_text(at));
-    Problem::new(StatusCode::CONFLICT, "opening_passed", detail).with("field", "sale.opensAt")
-}
-
-/// The problem for changing a draft that was published.
-pub(crate) fn already_on_sale() -> Problem {
-    let detail =
-        "this showtime is on sale: its date, prices and house are promised to buyers, and only its sale can be changed";
-    Problem::new(StatusCode::CONFLICT, "already_on_sale", detail)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    const HOUR: u64 = 3_600_000;
-
-    #[test]
-    fn each_date_has_its_own_end() {
-        let (first, second) = (Timestamp(100 * HOUR), Timestamp(124 * HOUR));
-        let plan = |closes_at: Option<u64>| Plan {
-            dates: vec![first, second],
-            sale: Sale { closes_at: closes_at.map(Timestamp), ..Sale::default() },
-            ..Plan::default()
-        };
-        for (closes_at, wanted) in [(None, 124), (Some(98 * HOUR), 122), (Some(101 * HOUR), 125)] {
-            assert_eq!(plan(closes_at).sale_on(second).closes_at, Some(Timestamp(wanted * HOUR)));
-        }
-    }
-
-    #[test]
-    fn noon_stays_noon_when_summer_time_begins() {
-        let at = |text| crate::wire::parse_time(text).unwrap();
-        let sale = Sale { closes_at: Some(at("2027-03-20T12:00:00+01:00")), ..Sale::default() };
-        let (dates, zone) = (vec![at("2027-03-21T19:30:00+01:00")], Some("Europe/Vienna".to_owned()));
-        let second = Plan { dates, zone, sale, ..Plan::default() }.sale_on(at("2027-03-28T19:30:00+02:00"));
-        assert_eq!(second.closes_at, Some(at("2027-03-27T12:00:00+01:00")));
-    }
-
-    #[test]
-    fn a_plan_of_an_older_program_is_read() {
-        assert_eq!(serde_json::from_str::<Plan>("{}").unwrap(), Plan::default());
-        let plan = Plan { accessible: Some(AccessibleHours { hours: None }), sale: good_sale(), ..Plan::default() };
-        assert_eq!(serde_json::from_str::<Plan>(&serde_json::to_string(&plan).unwrap()).unwrap(), plan);
     }
 }

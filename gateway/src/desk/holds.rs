@@ -1,13 +1,12 @@
 //! Holds: seats kept for a buyer for a while.
 
-use super::{Channel, Done};
-use crate::app::App;
-use crate::error::Problem;
-use crate::extract::IdempotencyKey;
-use crate::layout::Layout;
-use crate::mirror::{Fact, Showtime, no_such_showtime};
+use super::channels::Channel;
+use super::done::{Conclude, Done};
+use super::state::Desk;
+use crate::ground::fault::{Fault, no_such_hold, no_such_showtime};
+use crate::ground::idempotency::IdempotencyKey;
+use crate::mirror::{Fact, Layout, Showtime};
 use crate::tokens::{Caller, Grant};
-use http::StatusCode;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
@@ -31,11 +30,10 @@ pub(crate) enum SeatRequest {
 }
 
 impl SeatRequest {
-    pub(super) fn choice(self, layout: &Layout) -> Result<SeatChoice, Problem> {
+    pub(super) fn choice(self, layout: &Layout) -> Result<SeatChoice, Fault> {
         match self {
             Self::Seats { labels, .. } if labels.len() > SEATS_NAMED_MAX => {
-                let detail = format!("one request names {SEATS_NAMED_MAX} seats at most");
-                Err(Problem::unprocessable("too_many_seats", detail).with("max", SEATS_NAMED_MAX))
+                Err(Fault::TooManyNamed { max: SEATS_NAMED_MAX })
             }
             Self::Seats { labels, .. } => {
                 let mut seen = BTreeSet::new();
@@ -44,18 +42,14 @@ impl SeatRequest {
                 twice.dedup();
                 if !twice.is_empty() {
                     // Dropping the duplicate would hold fewer seats than the buyer wants.
-                    let problem = Problem::unprocessable("seat_named_twice", "a seat is named more than once");
-                    return Err(problem.with("seats", twice));
+                    return Err(Fault::NamedTwice { seats: twice.into_iter().map(str::to_owned).collect() });
                 }
                 seat_ids(&labels, layout).map(SeatChoice::Named)
             }
             Self::Best(best) => Ok(SeatChoice::Best(best)),
             Self::Area { area, quantity } => {
-                let no_such_area = || {
-                    let detail = format!("there is no area called {area:?}");
-                    Problem::unprocessable("no_such_area", detail).with("area", area.as_str())
-                };
-                Ok(SeatChoice::Area { area: layout.map.area_id(&area).ok_or_else(no_such_area)?, quantity })
+                let area = layout.map.area_id(&area).ok_or(Fault::UnknownArea { area })?;
+                Ok(SeatChoice::Area { area, quantity })
             }
         }
     }
@@ -67,7 +61,7 @@ pub(crate) struct HeldHere {
     pub(crate) showtime: Arc<Showtime>,
 }
 
-impl App {
+impl Desk {
     /// Keeps seats for the caller.
     pub(crate) async fn hold_seats(
         &self,
@@ -76,22 +70,22 @@ impl App {
         wanted: SeatRequest,
         channel: Option<Channel>,
         key: &IdempotencyKey,
-    ) -> Result<Done<HeldHere>, Problem> {
+    ) -> Result<Done<HeldHere>, Fault> {
         key.required()?;
         let ticket = match caller.grant {
             Grant::Admission { showtime, number } if showtime == id => Some(number),
             Grant::Admission { .. } => {
-                return Err(Problem::forbidden("not_admitted", "this admission is to another showtime"));
+                return Err(Fault::NotAdmitted("this admission is to another showtime"));
             }
             Grant::Place { .. } if !caller.opens(id) => {
-                return Err(Problem::forbidden("not_admitted", "this token is for another line"));
+                return Err(Fault::NotAdmitted("this token is for another line"));
             }
             // Pages send no admission token. The engine checks whether this ticket was admitted.
             Grant::Access { .. } | Grant::Place { .. } if caller.by_cookie => self.ticket_of(caller.user, id).await?,
             // Without a ticket the engine allows a hold only if there is no line.
             Grant::Access { .. } | Grant::Place { .. } => None,
             Grant::Ticket { .. } => {
-                return Err(Problem::forbidden("not_admitted", "holding needs the admission token: claim it first"));
+                return Err(Fault::NotAdmitted("holding needs the admission token: claim it first"));
             }
         };
         let user = caller.user;
@@ -100,15 +94,13 @@ impl App {
         let channel = channel.map(Channel::into_name);
         let is_accessible = matches!(&choice, SeatChoice::Best(best) if best.accessible || best.companion);
         let command = ShardCommand::HoldSeats(HoldSeats { showtime: id, user, ticket, channel, choice });
-        let applied = self.backend.shard(id.group(), key.request(self, user), command).await?;
+        let applied = self.cluster.shard(id.group(), key.request(&*self.ids, user), command).await?;
         if applied.result == Err(vestibule_engine::Refusal::NoSeatsFit)
             && !is_accessible
             && let Ok(status) = showtime.status().await
             && self.is_only_accessible_left(&showtime, &status).await
         {
-            let detail = "only wheelchair spaces and companion seats are left: whoever needs one asks with accessible";
-            let problem = Problem::new(StatusCode::CONFLICT, "no_seats_fit", detail);
-            return Err(problem.with("onlyAccessible", true).replayed(applied.replayed));
+            return Err(Fault::OnlyAccessible { replayed: applied.replayed });
         }
         let done = applied.done(Some(&showtime.layout), held)?;
         if !done.replayed {
@@ -126,10 +118,10 @@ impl App {
         wanted: SeatRequest,
         channel: Option<Channel>,
         key: &IdempotencyKey,
-    ) -> Result<u64, Problem> {
+    ) -> Result<u64, Fault> {
         let showtime = self.mirror.showtime(id).await?;
         let query = ShardQuery::Buyer { showtime: id, user: caller.user };
-        let (answer, position) = self.backend.ask_shard(id.group(), &query, Consistency::Linearizable).await?;
+        let (answer, position) = self.cluster.ask_shard(id.group(), &query, Consistency::Linearizable).await?;
         let newest = if let ShardAnswer::Buyer(Some(buyer)) = answer { buyer.holds.last().copied() } else { None };
         let basket = match newest {
             Some(hold) => self.see_hold(caller, hold).await.ok().filter(|here| here.hold.order.is_none()),
@@ -147,7 +139,7 @@ impl App {
             }
             match self.change_hold(caller, hold.hold, Some(more), None, key).await {
                 // This very request has made the hold.
-                Err(problem) if problem.code() == "idempotency_key_reused" => {}
+                Err(Fault::Refused { refusal: Refusal::RequestIdReused, .. }) => {}
                 changed => return changed.map(|done| done.index),
             }
         }
@@ -155,7 +147,7 @@ impl App {
     }
 
     /// The seats that a buyer wants, unless they are reserved for others.
-    async fn choice(&self, caller: Caller, showtime: &Showtime, wanted: SeatRequest) -> Result<SeatChoice, Problem> {
+    async fn choice(&self, caller: Caller, showtime: &Showtime, wanted: SeatRequest) -> Result<SeatChoice, Fault> {
         let needs_accessible = matches!(wanted, SeatRequest::Seats { accessible: true, .. });
         let choice = wanted.choice(&showtime.layout)?;
         if let SeatChoice::Named(seats) = &choice
@@ -167,33 +159,33 @@ impl App {
     }
 
     /// The number of the user's newest ticket.
-    async fn ticket_of(&self, user: UserId, showtime: ShowtimeId) -> Result<Option<TicketNumber>, Problem> {
+    async fn ticket_of(&self, user: UserId, showtime: ShowtimeId) -> Result<Option<TicketNumber>, Fault> {
         self.mirror.check_group(showtime.group(), no_such_showtime).await?;
         let query = ShardQuery::TicketOf { showtime, user };
-        match self.backend.ask_shard(showtime.group(), &query, Consistency::Linearizable).await? {
+        match self.cluster.ask_shard(showtime.group(), &query, Consistency::Linearizable).await? {
             (ShardAnswer::Ticket(ticket), _) => Ok(ticket.map(|ticket| ticket.number)),
-            _ => Err(Problem::internal("asking for a ticket gave something else")),
+            _ => Err(Fault::internal("asking for a ticket gave something else")),
         }
     }
 
     /// The showtime of a live hold; `None` if the hold has ended.
-    pub(crate) async fn showtime_of_hold(&self, id: HoldId) -> Result<Option<ShowtimeId>, Problem> {
+    pub(crate) async fn showtime_of_hold(&self, id: HoldId) -> Result<Option<ShowtimeId>, Fault> {
         if self.mirror.check_group(id.group(), no_such_hold).await.is_err() {
             return Ok(None);
         }
-        match self.backend.ask_shard(id.group(), &ShardQuery::Hold(id), Consistency::Linearizable).await? {
+        match self.cluster.ask_shard(id.group(), &ShardQuery::Hold(id), Consistency::Linearizable).await? {
             (ShardAnswer::Hold(HoldAnswer::Live(hold)), _) => Ok(Some(hold.showtime)),
             _ => Ok(None),
         }
     }
 
     /// The user who asks about a hold. Refuses if the hold is known to be somebody else's; if not, the engine decides.
-    pub(super) async fn buyer_of_hold(&self, caller: Caller, id: HoldId) -> Result<UserId, Problem> {
+    pub(super) async fn buyer_of_hold(&self, caller: Caller, id: HoldId) -> Result<UserId, Fault> {
         let user = caller.buyer()?;
         self.mirror.check_group(id.group(), no_such_hold).await?;
         let holder = match self.mirror.holder(id) {
             Some(holder) => Some(holder),
-            None => self.backend.holder(id).await?,
+            None => self.cluster.holder(id).await?,
         };
         // The engine would reveal that a hold of somebody else has ended.
         match holder {
@@ -205,18 +197,16 @@ impl App {
     }
 
     /// A live hold of the caller.
-    pub(crate) async fn see_hold(&self, caller: Caller, id: HoldId) -> Result<HeldHere, Problem> {
+    pub(crate) async fn see_hold(&self, caller: Caller, id: HoldId) -> Result<HeldHere, Fault> {
         let user = self.buyer_of_hold(caller, id).await?;
         let query = ShardQuery::Hold(id);
-        let (answer, _) = self.backend.ask_shard(id.group(), &query, Consistency::Linearizable).await?;
+        let (answer, _) = self.cluster.ask_shard(id.group(), &query, Consistency::Linearizable).await?;
         match answer {
             ShardAnswer::Hold(HoldAnswer::Live(hold)) if hold.user == user && caller.opens(hold.showtime) => {
                 let showtime = self.mirror.showtime(hold.showtime).await?;
                 Ok(HeldHere { hold, showtime })
             }
-            ShardAnswer::Hold(HoldAnswer::Gone) => {
-                Err(Problem::new(StatusCode::GONE, "hold_gone", "the hold has expired, was released, or was bought"))
-            }
+            ShardAnswer::Hold(HoldAnswer::Gone) => Err(Fault::HoldGone),
             _ => Err(no_such_hold()),
         }
     }
@@ -232,10 +222,10 @@ impl App {
         add: Option<SeatRequest>,
         remove: Option<SeatRequest>,
         key: &IdempotencyKey,
-    ) -> Result<Done<HeldHere>, Problem> {
+    ) -> Result<Done<HeldHere>, Fault> {
         key.required()?;
         let HeldHere { hold, showtime } = self.see_hold(caller, id).await?;
-        let of = |field: &'static str| move |problem: Problem| problem.with("field", field);
+        let of = |field: &'static str| move |fault: Fault| fault.of_field(field);
         let add = match add {
             Some(wanted) => Some(self.choice(caller, &showtime, wanted).await.map_err(of("add"))?),
             None => None,
@@ -243,20 +233,16 @@ impl App {
         let remove = remove.map(|wanted| wanted.choice(&showtime.layout)).transpose().map_err(of("remove"))?;
         let user = hold.user;
         let command = ShardCommand::ChangeHold(ChangeHold { hold: id, user, add, remove });
-        let applied = self.backend.shard(id.group(), key.request(self, user), command).await?;
+        let applied = self.cluster.shard(id.group(), key.request(&*self.ids, user), command).await?;
         // The names were found in the layout above, so it is the hold that does not have them.
-        let not_held = match &applied.result {
+        let replayed = applied.replayed;
+        match applied.result {
             Err(Refusal::NoSuchSeat(seat)) => {
-                let problem = Problem::unprocessable("not_held", "the hold does not have this seat");
-                Some(problem.with("seats", showtime.layout.index.label(*seat).into_iter().collect::<Vec<_>>()))
+                let seats = showtime.layout.index.label(seat).into_iter().map(str::to_owned).collect();
+                return Err(Fault::SeatNotHeld { seats, replayed });
             }
-            Err(Refusal::NoSuchArea(_)) => {
-                Some(Problem::unprocessable("not_held", "the hold has no places in this area"))
-            }
-            _ => None,
-        };
-        if let Some(problem) = not_held {
-            return Err(problem.replayed(applied.replayed));
+            Err(Refusal::NoSuchArea(_)) => return Err(Fault::AreaNotHeld { replayed }),
+            _ => {}
         }
         let done = applied.done(Some(&showtime.layout), held)?;
         // The best free seats may be the ones just given back. Then nothing changed, and the feed delivers no event.
@@ -272,10 +258,10 @@ impl App {
         caller: Caller,
         id: HoldId,
         key: &IdempotencyKey,
-    ) -> Result<Done<HeldHere>, Problem> {
+    ) -> Result<Done<HeldHere>, Fault> {
         let user = self.buyer_of_hold(caller, id).await?;
         let command = ShardCommand::ExtendHold(ExtendHold { hold: id, user });
-        let applied = self.backend.shard(id.group(), key.request(self, user), command).await?;
+        let applied = self.cluster.shard(id.group(), key.request(&*self.ids, user), command).await?;
         let done = applied.done(None, held)?;
         // A remembered reply may be about a hold that has ended since, whose showtime was not checked above.
         if !caller.opens(done.value.showtime) {
@@ -291,10 +277,10 @@ impl App {
         caller: Caller,
         id: HoldId,
         key: &IdempotencyKey,
-    ) -> Result<Done<()>, Problem> {
+    ) -> Result<Done<()>, Fault> {
         let user = self.buyer_of_hold(caller, id).await?;
         let command = ShardCommand::ReleaseHold(ReleaseHold { hold: id, user });
-        let applied = self.backend.shard(id.group(), key.request(self, user), command).await?;
+        let applied = self.cluster.shard(id.group(), key.request(&*self.ids, user), command).await?;
         let done = applied.done(None, |_| Ok(()))?;
         if !done.replayed {
             self.mirror.hold_released(id);
@@ -308,22 +294,17 @@ fn held(outcome: Outcome) -> Result<Box<HoldView>, Outcome> {
 }
 
 /// The ids of seats that are given by name.
-pub(crate) fn seat_ids(labels: &[String], layout: &Layout) -> Result<Vec<SeatId>, Problem> {
+pub(crate) fn seat_ids(labels: &[String], layout: &Layout) -> Result<Vec<SeatId>, Fault> {
     let (mut seats, mut unknown) = (Vec::with_capacity(labels.len()), Vec::new());
     for label in labels {
         match layout.index.seat_id(label) {
             Some(seat) => seats.push(seat),
-            None => unknown.push(label.as_str()),
+            None => unknown.push(label.clone()),
         }
     }
     if unknown.is_empty() {
         return Ok(seats);
     }
     unknown.truncate(SEATS_NAMED_MAX);
-    let detail = format!("{} of the seats do not exist here", unknown.len());
-    Err(Problem::unprocessable("no_such_seat", detail).with("seats", unknown))
-}
-
-pub(crate) fn no_such_hold() -> Problem {
-    Problem::not_found("no_such_hold", "there is no such hold")
+    Err(Fault::UnknownSeats { seats: unknown })
 }

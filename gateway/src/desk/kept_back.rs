@@ -1,13 +1,14 @@
 //! Seats that are blocked, or reserved for a channel.
 
-use super::Done;
-use crate::app::App;
-use crate::error::Problem;
-use crate::extract::IdempotencyKey;
-use crate::mirror::{Showtime, no_such_showtime};
+use super::done::{Conclude, Done};
+use super::state::Desk;
+use crate::ground::fault::{Fault, no_such_showtime};
+use crate::ground::idempotency::IdempotencyKey;
+use crate::ground::typed::check_line;
+use crate::mirror::Showtime;
 use crate::tokens::Caller;
-use crate::typed::check_line;
 use std::sync::Arc;
+use vestibule_cluster::CallError;
 use vestibule_engine::{BlockSeats, BlockView, Outcome, SeatId, ShardCommand, ShowtimeId, UnblockSeats};
 
 /// What has become of seats that an organiser kept back, or put on sale again.
@@ -19,7 +20,7 @@ pub(crate) struct BlocksChanged {
     pub(crate) taken: Vec<SeatId>,
 }
 
-impl App {
+impl Desk {
     /// Takes seats off sale, or reserves them for a channel.
     pub(crate) async fn block_seats(
         &self,
@@ -28,7 +29,7 @@ impl App {
         seats: Vec<SeatId>,
         (reason, channel): (String, Option<String>),
         key: &IdempotencyKey,
-    ) -> Result<Done<BlocksChanged>, Problem> {
+    ) -> Result<Done<BlocksChanged>, Fault> {
         check_line("reason", &reason)?;
         check_line("channel", channel.as_deref().unwrap_or_default())?;
         let command = ShardCommand::BlockSeats(BlockSeats { showtime: id, seats, reason, channel });
@@ -43,13 +44,13 @@ impl App {
         seats: Vec<SeatId>,
         (reason, channel): (String, Option<String>),
         key: &IdempotencyKey,
-    ) -> Result<Done<BlocksChanged>, Problem> {
+    ) -> Result<Done<BlocksChanged>, Fault> {
         check_line("reason", &reason)?;
         check_line("channel", channel.as_deref().unwrap_or_default())?;
         let ask = BlockSeats { showtime: id, seats, reason, channel };
         match self.change_blocks(caller, id, ShardCommand::BlockFreeSeats(ask.clone()), key).await {
             // Until the upgrade is complete: all or none.
-            Err(problem) if problem.code() == "upgrading" => {
+            Err(Fault::Cluster(CallError::Upgrading)) => {
                 self.change_blocks(caller, id, ShardCommand::BlockSeats(ask), key).await
             }
             done => done,
@@ -63,7 +64,7 @@ impl App {
         id: ShowtimeId,
         seats: Vec<SeatId>,
         key: &IdempotencyKey,
-    ) -> Result<Done<BlocksChanged>, Problem> {
+    ) -> Result<Done<BlocksChanged>, Fault> {
         let (_, showtime) = self.own_showtime(caller, id).await?;
         self.check_not_sold_before(&showtime, &seats).await?;
         let command = ShardCommand::UnblockSeats(UnblockSeats { showtime: id, seats });
@@ -76,9 +77,9 @@ impl App {
         id: ShowtimeId,
         command: ShardCommand,
         key: &IdempotencyKey,
-    ) -> Result<Done<BlocksChanged>, Problem> {
+    ) -> Result<Done<BlocksChanged>, Fault> {
         let (organiser, showtime) = self.own_showtime(caller, id).await?;
-        let applied = self.backend.shard(id.group(), key.request(self, organiser.user), command).await?;
+        let applied = self.cluster.shard(id.group(), key.request(&*self.ids, organiser.user), command).await?;
         applied.done(Some(&showtime.layout), |outcome| match outcome {
             Outcome::Done => Ok(BlocksChanged::default()),
             Outcome::SeatsUnblocked { blocks } => Ok(BlocksChanged { lifted: blocks, taken: Vec::new() }),
@@ -94,9 +95,9 @@ impl App {
         id: ShowtimeId,
         seats: &[SeatId],
         (reason, channel): (&str, Option<&str>),
-    ) -> Result<Vec<BlockView>, Problem> {
+    ) -> Result<Vec<BlockView>, Fault> {
         let (showtime, mut blocks) = match self.see_blocks(caller, id).await {
-            Err(problem) if problem.code() == "upgrading" => return Ok(Vec::new()),
+            Err(Fault::Cluster(CallError::Upgrading)) => return Ok(Vec::new()),
             found => found?,
         };
         // A channel would sell them again.
@@ -115,9 +116,9 @@ impl App {
         &self,
         caller: Caller,
         id: ShowtimeId,
-    ) -> Result<(Arc<Showtime>, Vec<BlockView>), Problem> {
+    ) -> Result<(Arc<Showtime>, Vec<BlockView>), Fault> {
         let (_, showtime) = self.own_showtime(caller, id).await?;
-        let blocks = self.backend.blocks(id).await?.ok_or_else(no_such_showtime)?;
+        let blocks = self.cluster.blocks(id).await?.ok_or_else(no_such_showtime)?;
         Ok((showtime, blocks))
     }
 }

@@ -1,11 +1,11 @@
 //! The line: joining it, being admitted, leaving it.
 
-use super::Done;
-use crate::app::App;
-use crate::error::Problem;
-use crate::extract::IdempotencyKey;
-use crate::mirror::{Showtime, no_such_showtime};
-use crate::tokens::{Caller, Grant};
+use super::done::{Conclude, Done};
+use super::state::Desk;
+use crate::ground::fault::{Fault, no_such_showtime, no_such_ticket};
+use crate::ground::idempotency::IdempotencyKey;
+use crate::mirror::Showtime;
+use crate::tokens::{Caller, Grant, PlaceGrant};
 use vestibule_engine::{
     ClaimAdmission, ExtendSession, JoinQueue, LeaveQueue, Millis, Outcome, ShardAnswer, ShardCommand, ShardQuery,
     ShowtimeId, TicketId, TicketState, TicketView, Timestamp,
@@ -16,32 +16,23 @@ pub(crate) struct Queued {
     pub(crate) ticket: Box<TicketView>,
     /// Whether it is new.
     pub(crate) joined: bool,
-    /// The ticket token: it proves whose ticket it is.
-    pub(crate) token: String,
 }
 
-/// Admission to the seats.
-pub(crate) struct Admitted {
-    /// The admission token.
-    pub(crate) token: String,
-    pub(crate) expires_at: Timestamp,
-}
-
-impl App {
+impl Desk {
     /// Gives the caller a place in line, or returns the one they have.
     pub(crate) async fn join_queue(
         &self,
         caller: Caller,
         showtime: ShowtimeId,
         key: &IdempotencyKey,
-    ) -> Result<Done<Queued>, Problem> {
+    ) -> Result<Done<Queued>, Fault> {
         let user = caller.buyer()?;
         if !caller.opens(showtime) {
-            return Err(Problem::forbidden("wrong_token", "this token is for another line"));
+            return Err(Fault::WrongToken("this token is for another line"));
         }
         self.mirror.check_group(showtime.group(), no_such_showtime).await?;
         let command = ShardCommand::JoinQueue(JoinQueue { showtime, user });
-        let applied = self.backend.shard(showtime.group(), key.request(self, user), command).await?;
+        let applied = self.cluster.shard(showtime.group(), key.request(&*self.ids, user), command).await?;
         let done = applied.done(None, |outcome| match outcome {
             Outcome::Queued { ticket, joined } => Ok((ticket, joined)),
             other => Err(other),
@@ -49,39 +40,39 @@ impl App {
         self.presence.saw(&done.value.0);
         let id = TicketId { showtime, number: done.value.0.number };
         self.mirror.ticket_changed(id, done.index);
-        let token = self.tokens.ticket(caller, id, done.index, self.starts_at(showtime).await).await?;
-        Ok(done.map(|(ticket, joined)| Queued { ticket, joined, token }))
+        Ok(done.map(|(ticket, joined)| Queued { ticket, joined }))
     }
 
     /// When a show begins; 0 if that is not known now.
-    async fn starts_at(&self, showtime: ShowtimeId) -> Timestamp {
+    pub(crate) async fn starts_at(&self, showtime: ShowtimeId) -> Timestamp {
         self.mirror.showtime(showtime).await.map_or(Timestamp::default(), |showtime| showtime.info.starts_at)
     }
 
-    /// A token that opens on another device the caller's place, holds and orders in a showtime, and when it expires.
-    pub(crate) async fn link_place(&self, caller: Caller, ticket: TicketId) -> Result<(String, Timestamp), Problem> {
+    /// What a link opens that carries the caller's place, holds and orders in a showtime to another device.
+    pub(crate) async fn share_ticket(&self, caller: Caller, ticket: TicketId) -> Result<PlaceGrant, Fault> {
         let ticket = self.see_ticket(caller, ticket).await?;
         let showtime = self.mirror.showtime(ticket.showtime).await?;
-        self.place_token(caller, &ticket, &showtime).await
+        self.share_place(caller, &ticket, &showtime)
     }
 
     /// The same for a ticket of the caller that was just read.
-    pub(crate) async fn place_token(
+    pub(crate) fn share_place(
         &self,
         caller: Caller,
         ticket: &TicketView,
         showtime: &Showtime,
-    ) -> Result<(String, Timestamp), Problem> {
+    ) -> Result<PlaceGrant, Fault> {
         // Only for callers who may buy already: a token must not be exchanged for a stronger one.
         if !matches!(caller.grant, Grant::Access { .. } | Grant::Place { .. }) {
-            return Err(Problem::forbidden("wrong_token", "this needs an access token"));
+            return Err(Fault::WrongToken("this needs an access token"));
         }
         let id = TicketId { showtime: ticket.showtime, number: ticket.number };
-        self.tokens.place(caller, id, self.mirror.ticket_position(id), showtime.info.starts_at).await
+        let (position, starts_at) = (self.mirror.ticket_position(id), showtime.info.starts_at);
+        Ok(PlaceGrant { owner: caller, ticket: id, position, starts_at })
     }
 
     /// The caller's ticket, from any replica that has applied the last change of it that is known here.
-    pub(crate) async fn see_ticket(&self, caller: Caller, ticket: TicketId) -> Result<TicketView, Problem> {
+    pub(crate) async fn see_ticket(&self, caller: Caller, ticket: TicketId) -> Result<TicketView, Fault> {
         let user = caller.holder_of(ticket)?;
         self.mirror.check_group(ticket.showtime.group(), no_such_ticket).await?;
         let joined_at = match caller.grant {
@@ -91,19 +82,19 @@ impl App {
         let index = joined_at.max(self.mirror.ticket_position(ticket));
         let query = ShardQuery::Ticket { showtime: ticket.showtime, number: ticket.number };
         let pick = |answer| if let ShardAnswer::Ticket(ticket) = answer { ticket } else { None };
-        let found = self.backend.find_in_shard(ticket.showtime.group(), &query, index, pick).await?;
+        let found = self.cluster.find_in_shard(ticket.showtime.group(), &query, index, pick).await?;
         let ticket = found.map(|(ticket, _)| ticket).filter(|ticket| ticket.user == user).ok_or_else(no_such_ticket)?;
         self.presence.saw(&ticket);
         Ok(ticket)
     }
 
-    /// Admits the caller, whose ticket was called.
+    /// Admits the caller, whose ticket was called. Gives when the time to choose seats ends.
     pub(crate) async fn claim_admission(
         &self,
         caller: Caller,
         ticket: TicketId,
         key: &IdempotencyKey,
-    ) -> Result<Done<Admitted>, Problem> {
+    ) -> Result<Done<Timestamp>, Fault> {
         let TicketId { showtime, number } = ticket;
         let user = caller.holder_of(ticket)?;
         self.admit(caller, ticket, key, ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket: number }))
@@ -116,33 +107,31 @@ impl App {
         caller: Caller,
         ticket: TicketId,
         key: &IdempotencyKey,
-    ) -> Result<Done<Admitted>, Problem> {
+    ) -> Result<Done<Timestamp>, Fault> {
         let TicketId { showtime, number } = ticket;
         let user = caller.holder_of(ticket)?;
         self.admit(caller, ticket, key, ShardCommand::ExtendSession(ExtendSession { showtime, user, ticket: number }))
             .await
     }
 
-    /// Sends a command that answers with a session, and makes the token for it.
+    /// Sends a command that answers with a session.
     async fn admit(
         &self,
         caller: Caller,
         ticket: TicketId,
         key: &IdempotencyKey,
         command: ShardCommand,
-    ) -> Result<Done<Admitted>, Problem> {
-        let TicketId { showtime, number } = ticket;
-        let user = caller.holder_of(ticket)?;
+    ) -> Result<Done<Timestamp>, Fault> {
+        let (showtime, user) = (ticket.showtime, caller.holder_of(ticket)?);
         self.mirror.check_group(showtime.group(), no_such_ticket).await?;
-        let applied = self.backend.shard(showtime.group(), key.request(self, user), command).await?;
+        let applied = self.cluster.shard(showtime.group(), key.request(&*self.ids, user), command).await?;
         self.mirror.ticket_changed(ticket, applied.position.index);
         let done = applied.done(None, |outcome| match outcome {
             Outcome::Claimed { ticket, expires_at } => Ok((ticket, expires_at)),
             other => Err(other),
         })?;
         self.presence.saw(&done.value.0);
-        let token = self.tokens.admission(caller, showtime, number, done.value.1).await?;
-        Ok(done.map(|(_, expires_at)| Admitted { token, expires_at }))
+        Ok(done.map(|(_, expires_at)| expires_at))
     }
 
     /// Gives up a place in line.
@@ -151,14 +140,19 @@ impl App {
         caller: Caller,
         ticket: TicketId,
         key: &IdempotencyKey,
-    ) -> Result<Done<()>, Problem> {
+    ) -> Result<Done<()>, Fault> {
         let TicketId { showtime, number } = ticket;
         let user = caller.holder_of(ticket)?;
         self.mirror.check_group(showtime.group(), no_such_ticket).await?;
         let command = ShardCommand::LeaveQueue(LeaveQueue { showtime, user, ticket: number });
-        let applied = self.backend.shard(showtime.group(), key.request(self, user), command).await?;
+        let applied = self.cluster.shard(showtime.group(), key.request(&*self.ids, user), command).await?;
         self.mirror.ticket_changed(ticket, applied.position.index);
         applied.done(None, |_| Ok(()))
+    }
+
+    /// Whether a ticket of the caller that was just read has missed its call, and keeps its place.
+    pub(crate) async fn keeps_place(&self, ticket: TicketId) -> Result<bool, Fault> {
+        Ok(self.cluster.keeps_place(ticket).await?)
     }
 
     /// For how long nothing can happen to a ticket that waits for the opening.
@@ -173,8 +167,4 @@ impl App {
         };
         Some(opens_at - self.clock.now())
     }
-}
-
-pub(crate) fn no_such_ticket() -> Problem {
-    Problem::not_found("no_such_ticket", "there is no such ticket")
 }

@@ -1,12 +1,12 @@
 //! The money of a showtime, one movement after the other: each payment and each refund, on its own day.
 
-use super::quantity;
-use crate::app::App;
-use crate::error::Problem;
+use super::sales::quantity;
+use super::state::Desk;
+use crate::ground::fault::Fault;
+use crate::ground::spreadsheet::{Cell, Table, word};
+use crate::ground::zones;
 use crate::mirror::Showtime;
-use crate::spreadsheet::{Cell, Table, word};
 use crate::tokens::Caller;
-use crate::zones;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
@@ -58,8 +58,8 @@ pub(crate) struct Movements {
     pub(crate) by_category: BTreeMap<usize, Sums>,
 }
 
-impl App {
-    pub(crate) async fn see_movements(&self, caller: Caller, id: ShowtimeId) -> Result<Movements, Problem> {
+impl Desk {
+    pub(crate) async fn see_movements(&self, caller: Caller, id: ShowtimeId) -> Result<Movements, Fault> {
         let (_, showtime) = self.own_showtime(caller, id).await?;
         let zone = zones::named(self.on_the_bill(showtime.info.event).await?.zone(showtime.info.venue));
         let categories: Vec<usize> = showtime.layout.map.seats().map(|seat| seat.category.0.into()).collect();
@@ -68,7 +68,7 @@ impl App {
         let (mut movements, now) =
             (Movements { showtime, list: Vec::new(), by_category: BTreeMap::new() }, self.clock.now());
         for _ in 0..PAGES_MAX {
-            let (orders, next) = self.backend.orders(id.group(), filter.clone()).await?;
+            let (orders, next) = self.cluster.orders(id.group(), filter.clone()).await?;
             orders.iter().for_each(|bought| movements.add(bought, &categories, now, &zone));
             if next.is_none() {
                 movements.list.sort_by_key(|movement| (movement.day, movement.order));
@@ -76,7 +76,7 @@ impl App {
             }
             filter.before = next;
         }
-        Err(Problem::unavailable("at_capacity", "this showtime has more orders than a report can list"))
+        Err(Fault::TooManyOrders)
     }
 }
 

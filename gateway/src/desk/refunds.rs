@@ -1,12 +1,12 @@
 //! Refunds by the organiser, with or without taking places back.
 
-use super::Done;
+use super::done::{Conclude, Done};
 use super::holds::{SeatRequest, seat_ids};
 use super::orders::{OrderHere, ordered};
-use crate::app::App;
-use crate::error::Problem;
-use crate::extract::IdempotencyKey;
-use crate::layout::Layout;
+use super::state::Desk;
+use crate::ground::fault::Fault;
+use crate::ground::idempotency::IdempotencyKey;
+use crate::mirror::Layout;
 use crate::tokens::Caller;
 use vestibule_engine::{
     Money, OrderId, OrderPart, OrderView, Places, RefundOrder, RefundPart, Refusal, SeatChoice, ShardCommand,
@@ -26,13 +26,13 @@ pub(crate) enum Part {
 }
 
 impl Part {
-    fn of_order(self, layout: &Layout) -> Result<OrderPart, Problem> {
+    fn of_order(self, layout: &Layout) -> Result<OrderPart, Fault> {
         Ok(match self {
             Self::Whole => OrderPart::Whole,
             Self::Seats(labels) => OrderPart::Seats(seat_ids(&labels, layout)?),
             Self::Area { area, quantity } => match (SeatRequest::Area { area, quantity }).choice(layout)? {
                 SeatChoice::Area { area, quantity } => OrderPart::Area { area, quantity },
-                other => return Err(Problem::internal(format!("places of an area are {other:?}"))),
+                other => return Err(Fault::internal(format!("places of an area are {other:?}"))),
             },
             Self::Amount(amount) => OrderPart::Amount(amount),
         })
@@ -40,7 +40,7 @@ impl Part {
 }
 
 /// What a refund would do.
-pub(crate) struct RefundPlan {
+pub(crate) struct RefundPreview {
     pub(crate) here: OrderHere,
     /// The places that it is for.
     pub(crate) places: Places,
@@ -52,16 +52,16 @@ pub(crate) fn left(order: &OrderView) -> Money {
     Money { amount: order.captured.amount - order.refund_due.amount - order.refunded.amount, ..order.captured }
 }
 
-impl App {
+impl Desk {
     /// What [`refund_order`](Self::refund_order) would do for these parts, one after the other. Changes nothing.
-    pub(crate) async fn plan_refund(
+    pub(crate) async fn preview_refund(
         &self,
         caller: Caller,
         id: OrderId,
         parts: &[Part],
         keeps_places: bool,
         reason: &str,
-    ) -> Result<RefundPlan, Problem> {
+    ) -> Result<RefundPreview, Fault> {
         let (here, _) = self.see_bought(caller, id).await?;
         let layout = &here.showtime.layout;
         let (mut places, mut sum) = (Places::default(), 0_i64);
@@ -74,11 +74,11 @@ impl App {
                 OrderPart::Amount(_) => {}
             }
             let ask = RefundPart { order: id, part, keeps_places, reason: reason.to_owned() };
-            let amount = self.backend.refund_of(ask).await?.map_err(|refusal| refused(&refusal, layout))?;
+            let amount = self.cluster.refund_of(ask).await?.map_err(|refusal| refused(refusal, layout, false))?;
             sum = sum.saturating_add(amount.amount);
         }
         let left = left(&here.order);
-        Ok(RefundPlan { places, amount: Money { amount: sum.min(left.amount), ..left }, here })
+        Ok(RefundPreview { places, amount: Money { amount: sum.min(left.amount), ..left }, here })
     }
 
     /// Refunds a part of an order. The places that it is for go back on sale, unless the buyer keeps them.
@@ -90,7 +90,7 @@ impl App {
         keeps_places: bool,
         reason: String,
         key: &IdempotencyKey,
-    ) -> Result<Done<OrderHere>, Problem> {
+    ) -> Result<Done<OrderHere>, Fault> {
         let organiser = caller.organiser()?;
         let OrderHere { showtime, name, .. } = self.see_bought(caller, id).await?.0;
         // Prefers the older command, which works while the cluster is being upgraded.
@@ -103,22 +103,20 @@ impl App {
             }
             part => ShardCommand::RefundPart(RefundPart { order: id, part, keeps_places, reason }),
         };
-        let applied = self.backend.shard(id.group(), key.request(self, organiser.user), command).await?;
+        let applied = self.cluster.shard(id.group(), key.request(&*self.ids, organiser.user), command).await?;
         if let Err(refusal) = &applied.result {
-            return Err(refused(refusal, &showtime.layout).replayed(applied.replayed));
+            return Err(refused(refusal.clone(), &showtime.layout, applied.replayed));
         }
         let done = applied.done(Some(&showtime.layout), ordered)?;
-        self.look_after(&done.value);
+        self.refund_soon(&done.value);
         Ok(done.map(|order| OrderHere { order, name, showtime }))
     }
 }
 
-fn refused(refusal: &Refusal, layout: &Layout) -> Problem {
+fn refused(refusal: Refusal, layout: &Layout, replayed: bool) -> Fault {
     match refusal {
         // The names were found in the layout, so it is the order that does not have them.
-        Refusal::NoSuchSeat(_) | Refusal::NoSuchArea(_) => {
-            Problem::unprocessable("not_in_order", "the order does not have these places")
-        }
-        refusal => Problem::of_refusal(refusal, Some(layout)),
+        Refusal::NoSuchSeat(_) | Refusal::NoSuchArea(_) => Fault::NotInOrder { replayed },
+        refusal => Fault::refused(refusal, Some(&layout.index), replayed),
     }
 }

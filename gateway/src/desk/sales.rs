@@ -1,10 +1,10 @@
 //! What a showtime has sold, and who comes.
 
-use super::OnTheBill;
-use crate::app::App;
-use crate::error::Problem;
-use crate::mirror::{Showtime, no_such_showtime};
-use crate::spreadsheet::{Cell, Table, word};
+use super::seat_words::write_places;
+use super::state::Desk;
+use crate::ground::fault::{Fault, no_such_showtime};
+use crate::ground::spreadsheet::{Cell, Table, word};
+use crate::mirror::{OnTheBill, Showtime};
 use crate::tokens::Caller;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -12,7 +12,8 @@ use jiff::{Span, Timestamp as Instant};
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BoughtView, Money, OrderFilter, OrderId, OrderState, Places, ShardAnswer, ShardQuery, ShowtimeId, Timestamp, plain,
+    BoughtView, Calls, Money, OrderFilter, OrderId, OrderState, Places, SalesView, ShardAnswer, ShardQuery, ShowtimeId,
+    Timestamp, plain,
 };
 use vestibule_web::Language;
 
@@ -74,15 +75,15 @@ pub(crate) struct Guests {
     pub(crate) is_whole: bool,
 }
 
-impl App {
+impl Desk {
     /// Sales by day, channel and category.
-    pub(crate) async fn see_sales(&self, caller: Caller, id: ShowtimeId) -> Result<Sales, Problem> {
+    pub(crate) async fn see_sales(&self, caller: Caller, id: ShowtimeId) -> Result<Sales, Fault> {
         let (_, showtime) = self.own_showtime(caller, id).await?;
         let bill = self.on_the_bill(showtime.info.event).await.ok();
-        let zone = crate::zones::named(bill.as_ref().and_then(|bill| bill.zone(showtime.info.venue)));
+        let zone = crate::ground::zones::named(bill.as_ref().and_then(|bill| bill.zone(showtime.info.venue)));
         let days = days_until(self.clock.now(), &zone)?;
         let begins = days.iter().map(|(_, at)| *at).collect();
-        let found = self.backend.sales(id, begins).await?;
+        let found = self.cluster.sales(id, begins).await?;
         let sold = found.sold.into_iter().filter_map(|sold| {
             let category = usize::from(sold.category.0);
             let price = *showtime.info.prices.get(category)?;
@@ -101,17 +102,27 @@ impl App {
         Ok(Sales { sold: sold.collect(), returned: returned.collect(), showtime })
     }
 
+    /// What a showtime of the caller's house has sold, in spans that begin at these times.
+    pub(crate) async fn sold_since(&self, showtime: &Showtime, begins: Vec<Timestamp>) -> Result<SalesView, Fault> {
+        Ok(self.cluster.sales(showtime.id(), begins).await?)
+    }
+
+    /// How many tickets of a showtime were called, by time. `None` while the cluster is being upgraded.
+    pub(crate) async fn see_calls(&self, id: ShowtimeId) -> Result<Option<Calls>, Fault> {
+        Ok(self.cluster.calls(id).await?)
+    }
+
     /// The state of every seat, as one byte each: see [`SeatsView`](vestibule_engine::SeatsView).
-    pub(crate) async fn see_states(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<u8>, Problem> {
+    pub(crate) async fn see_states(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<u8>, Fault> {
         self.own_showtime(caller, id).await?;
-        match self.backend.ask_shard(id.group(), &ShardQuery::Seats(id), Consistency::Linearizable).await? {
+        match self.cluster.ask_shard(id.group(), &ShardQuery::Seats(id), Consistency::Linearizable).await? {
             (ShardAnswer::Seats(Some(seats)), _) => Ok(seats.states),
             _ => Err(no_such_showtime()),
         }
     }
 
     /// The guests, with their places.
-    pub(crate) async fn see_guests(&self, caller: Caller, id: ShowtimeId) -> Result<Guests, Problem> {
+    pub(crate) async fn see_guests(&self, caller: Caller, id: ShowtimeId) -> Result<Guests, Fault> {
         let (_, showtime) = self.own_showtime(caller, id).await?;
         let bill = self.on_the_bill(showtime.info.event).await.ok();
         let mut filter = OrderFilter {
@@ -123,7 +134,7 @@ impl App {
         };
         let (mut list, mut is_whole) = (Vec::new(), false);
         for _ in 0..QUESTIONS_MAX {
-            let (orders, next) = self.backend.orders(id.group(), filter.clone()).await?;
+            let (orders, next) = self.cluster.orders(id.group(), filter.clone()).await?;
             list.extend(orders.into_iter().map(|BoughtView { order, name, .. }| Guest {
                 order: order.order,
                 name,
@@ -138,7 +149,7 @@ impl App {
         }
         list.truncate(GUESTS_MAX);
         // Sorted outside the async workers: a long list would hold up other requests.
-        let list = self.reading.run(move || {
+        let list = self.file_work.run(move || {
             list.sort_by_cached_key(|guest| (plain(guest.name.as_ref().unwrap_or(&guest.email)), guest.order));
             list
         });
@@ -148,22 +159,22 @@ impl App {
 }
 
 /// The last days up to now, and when each begins.
-fn days_until(now: Timestamp, zone: &TimeZone) -> Result<Vec<(Date, Timestamp)>, Problem> {
-    let now = Instant::from_millisecond(i64::try_from(now.0).unwrap_or(i64::MAX)).map_err(Problem::internal)?;
+fn days_until(now: Timestamp, zone: &TimeZone) -> Result<Vec<(Date, Timestamp)>, Fault> {
+    let now = Instant::from_millisecond(i64::try_from(now.0).unwrap_or(i64::MAX)).map_err(Fault::internal)?;
     let today = now.to_zoned_datetime(zone.clone()).date();
     let day = |back: i64| {
         let date = today.checked_sub(Span::new().days(back))?;
         let begins = date.to_zoned_datetime(zone.clone())?.timestamp().as_millisecond();
         Ok::<_, jiff::Error>((date, Timestamp(u64::try_from(begins).unwrap_or_default())))
     };
-    (0..DAYS_MAX).rev().map(day).collect::<Result<_, _>>().map_err(Problem::internal)
+    (0..DAYS_MAX).rev().map(day).collect::<Result<_, _>>().map_err(Fault::internal)
 }
 
 impl Guests {
     /// As a table for a file, one line for each order.
     pub(crate) fn table(&self, language: Language) -> Table {
         let rows = self.list.iter().map(|guest| {
-            let places = super::write_places(&guest.places, &self.showtime.layout);
+            let places = write_places(&guest.places, &self.showtime.layout);
             vec![
                 Cell::Text(guest.name.clone().unwrap_or_default()),
                 Cell::Text(guest.email.clone()),

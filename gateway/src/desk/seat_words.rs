@@ -1,7 +1,7 @@
 //! Seats as people write and say them: `Stalls H 7–9, 12`.
 
-use crate::error::Problem;
-use crate::layout::Layout;
+use crate::ground::fault::Fault;
+use crate::mirror::Layout;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{Places, RowSpan, SeatId, SeatRow, Section};
 
@@ -12,11 +12,8 @@ const SEATS_NAMED_MAX: usize = 1_000_000;
 
 /// The seats that a text names. Each line names a part of the venue: `Stalls`, `Stalls H`, `Stalls H–K`, `Stalls H 7–9,
 /// 12`, or a seat as the API calls it, `Stalls-H-7`.
-pub(crate) fn read(text: &str, layout: &Layout) -> Result<Vec<SeatId>, Problem> {
-    let refused = |line: &str, reason: &str| {
-        let detail = format!("{line}: {reason}");
-        Problem::unprocessable("no_such_seat", detail).with("field", "words").with("line", line)
-    };
+pub(crate) fn read(text: &str, layout: &Layout) -> Result<Vec<SeatId>, Fault> {
+    let refused = |line: &str, reason: &str| Fault::UnreadSeats { line: line.to_owned(), reason: reason.to_owned() };
     let (mut seats, mut named) = (BTreeSet::new(), 0);
     for (index, line) in text.lines().map(str::trim).filter(|line| !line.is_empty()).enumerate() {
         if index == LINES_MAX {
@@ -214,7 +211,7 @@ mod tests {
     use vestibule_engine::{Category, CategoryId, OrganisationId, Seat, SeatMap, VenueId, VenueRecord};
 
     /// Odd and even numbers apart, a section with unnamed rows, and names with a common beginning.
-    fn house() -> Layout {
+    fn venue() -> Layout {
         let mut guid = 0;
         let mut row = |name: &str, numbers: &[&str]| {
             let seats = numbers.iter().map(|number| {
@@ -231,7 +228,7 @@ mod tests {
         ];
         let sections = sections.into_iter().map(|(name, rows)| Section { name: name.to_owned(), rows }).collect();
         let category = Category { name: "All".to_owned(), color: String::new() };
-        let map = SeatMap::new("House".to_owned(), vec![category], sections, Vec::new()).expect("a house");
+        let map = SeatMap::new("Theatre".to_owned(), vec![category], sections, Vec::new()).expect("a map");
         let text = String::new;
         let record = VenueRecord {
             venue: VenueId(1),
@@ -249,13 +246,14 @@ mod tests {
     fn meaning(text: &str, layout: &Layout) -> String {
         match read(text, layout) {
             Ok(seats) => write(&seats, layout).join("; "),
-            Err(problem) => problem.member("line").and_then(|line| line.as_str()).unwrap_or("?").to_owned() + "?",
+            Err(Fault::UnreadSeats { line, .. }) => line + "?",
+            Err(other) => panic!("{other}"),
         }
     }
 
     #[test]
     fn what_people_write_is_what_they_mean() {
-        let house = house();
+        let venue = venue();
         for (text, meant) in [
             ("Stalls H 2–5", "Stalls H 2–5"),
             ("stalls h 5 - 2", "Stalls H 2–5"),
@@ -274,23 +272,23 @@ mod tests {
             ("Box 7-12", "Box 7 12; Box 12 1"),
             ("", ""),
         ] {
-            assert_eq!(meaning(text, &house), meant, "{text:?}");
+            assert_eq!(meaning(text, &venue), meant, "{text:?}");
         }
         // No match, or more than one: it is refused.
         for text in ["Stalls H 7", "Stalls Z", "Stall", "Balcony", "Box 3 A 7", "Stalls H 1-9"] {
-            assert_eq!(meaning(text, &house), format!("{text}?"));
+            assert_eq!(meaning(text, &venue), format!("{text}?"));
         }
         let long = "Stalls\n".repeat(LINES_MAX + 1);
-        assert!(read(&long, &house).is_err());
+        assert!(read(&long, &venue).is_err());
     }
 
     #[test]
     fn what_is_written_is_read_back() {
-        let house = house();
+        let venue = venue();
         for chosen in 1..1_u32 << 10 {
             let seats: Vec<SeatId> = (0..10).filter(|seat| chosen >> seat & 1 == 1).map(SeatId).collect();
-            let text = write(&seats, &house).join("\n");
-            assert_eq!(read(&text, &house).ok(), Some(seats), "{text}");
+            let text = write(&seats, &venue).join("\n");
+            assert_eq!(read(&text, &venue).ok(), Some(seats), "{text}");
         }
     }
 }

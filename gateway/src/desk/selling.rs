@@ -1,17 +1,17 @@
 //! Puts showtimes on sale.
 
-use super::accessible::{check_opens_hours, opens_hours};
-use super::{Done, Named, no_such_event, unexpected};
-use crate::app::App;
-use crate::backend::Applied;
-use crate::error::Problem;
-use crate::extract::{IdempotencyKey, step};
-use crate::layout::Layout;
+use super::accessible::opens_hours;
+use super::done::{Conclude, Done};
+use super::overlap::Named;
+use super::settings::SaleChange;
+use super::state::Desk;
+use crate::ground::fault::{Fault, no_such_event, out_of_bounds, unexpected};
+use crate::ground::idempotency::{IdempotencyKey, step};
+use crate::mirror::Layout;
 use crate::tokens::Caller;
-use crate::typed::out_of_bounds;
-use crate::wire::{MoneyInput, Prices, SaleInput, time_text};
 use std::collections::BTreeMap;
-use vestibule_cluster::Consistency;
+use vestibule_api::time::time_text;
+use vestibule_cluster::{Applied, CallError, Consistency};
 use vestibule_engine::{
     ActivateShowtime, CreateShowtime, DirectoryCommand, EventId, Money, Outcome, Planned, Refusal, RequestId, Sale,
     ScheduleAccessible, ScheduleOverlapping, ScheduleShowtime, ShardCommand, ShowtimeId, ShowtimeRecord, Timestamp,
@@ -23,13 +23,13 @@ pub(crate) struct NewShowtime {
     pub(crate) event: EventId,
     pub(crate) venue: VenueId,
     pub(crate) starts_at: Timestamp,
-    pub(crate) prices: Prices<MoneyInput>,
-    pub(crate) sale: SaleInput,
+    pub(crate) prices: BTreeMap<String, Money>,
+    pub(crate) sale: SaleChange,
     /// Others that the venue has at that time. With `None` they are not asked for.
     pub(crate) named: Option<Named>,
 }
 
-impl App {
+impl Desk {
     /// Puts a showtime on sale. The directory gives it an id and a group; [`set_up`](Self::set_up) does the rest. The
     /// request id of each step follows from the first, so a retry through any gateway finishes the steps that are left.
     pub(crate) async fn put_on_sale(
@@ -37,20 +37,19 @@ impl App {
         caller: Caller,
         key: &IdempotencyKey,
         new: NewShowtime,
-    ) -> Result<Done<Box<ShowtimeRecord>>, Problem> {
+    ) -> Result<Done<Box<ShowtimeRecord>>, Fault> {
         let organiser = caller.organiser()?;
         let entry = self.find_event(new.event, Consistency::Linearizable).await?.ok_or_else(no_such_event)?;
         organiser.must_own(entry.organisation)?;
         let layout = self.mirror.layout(new.venue).await?;
         organiser.must_own(layout.organisation)?;
-        let prices = new.prices.into_iter().map(|(category, price)| (category, price.into())).collect();
-        let prices = prices_of(&layout, prices)?;
-        let accessible = new.sale.accessible_opens_hours;
-        check_opens_hours(accessible)?;
+        let prices = prices_of(&layout, new.prices)?;
+        new.sale.check()?;
+        let (accessible, by_address) = (new.sale.accessible_opens_hours, new.sale.limit_by_address);
         let sale = sale_until(new.starts_at, new.sale, self.clock.now())?;
         self.check_named(caller, new.named.as_ref()).await?;
 
-        let request = key.request(self, organiser.user);
+        let request = key.request(&*self.ids, organiser.user);
         let schedule = Planned::Showtime(ScheduleShowtime {
             by: organiser.user,
             event: new.event,
@@ -71,6 +70,9 @@ impl App {
             other => Err(other),
         })?;
         self.set_up(request, &done.value, &layout, accessible).await?;
+        if by_address == Some(true) {
+            self.change_limit_by_address(caller, done.value.showtime, key, by_address).await?;
+        }
         Ok(done)
     }
 
@@ -84,38 +86,38 @@ impl App {
         accessible: Option<Option<u32>>,
         named: Option<&Named>,
         original: Option<ShowtimeId>,
-    ) -> Result<Applied, Problem> {
+    ) -> Result<Applied, Fault> {
         if named.is_some() || original.is_some() {
             let Named { alongside: beside, replaces: replaced } = named.cloned().unwrap_or_default();
             let (names_all, replaces) = (named.is_some(), !replaced.is_empty());
             let (hours, planned) = (opens_hours(layout, accessible), planned.clone());
             let overlapping = ScheduleOverlapping { beside, replaced, names_all, original, hours, planned };
-            match self.backend.directory(request, DirectoryCommand::ScheduleOverlapping(overlapping)).await {
+            match self.cluster.directory(request, DirectoryCommand::ScheduleOverlapping(overlapping)).await {
                 // Until all nodes know the command, showtimes may overlap anyway, and none can take anything over.
-                Err(problem) if problem.code() == "upgrading" && !replaces => {
+                Err(CallError::Upgrading) if !replaces => {
                     if let Some(id) = original
-                        && self.backend.blocks(id).await?.is_some_and(|blocks| !blocks.is_empty())
+                        && self.cluster.blocks(id).await?.is_some_and(|blocks| !blocks.is_empty())
                     {
-                        return Err(problem);
+                        return Err(CallError::Upgrading.into());
                     }
                 }
-                applied => return applied,
+                applied => return Ok(applied?),
             }
         }
         if let Some(hours) = opens_hours(layout, accessible) {
             let planned = planned.clone();
             let command = DirectoryCommand::ScheduleAccessible(ScheduleAccessible { hours, planned });
-            match self.backend.directory(request, command).await {
+            match self.cluster.directory(request, command).await {
                 // It is only a default: the sale works without it.
-                Err(problem) if problem.code() == "upgrading" && accessible.is_none() => {}
-                applied => return applied,
+                Err(CallError::Upgrading) if accessible.is_none() => {}
+                applied => return Ok(applied?),
             }
         }
         let command = match planned {
             Planned::Showtime(ask) => DirectoryCommand::ScheduleShowtime(ask),
             Planned::Draft(ask) => DirectoryCommand::PublishDraft(ask),
         };
-        self.backend.directory(request, command).await
+        Ok(self.cluster.directory(request, command).await?)
     }
 
     /// The secret of a draw, which no buyer may know before the line opens.
@@ -142,9 +144,9 @@ impl App {
         record: &ShowtimeRecord,
         layout: &Layout,
         accessible: Option<Option<u32>>,
-    ) -> Result<(), Problem> {
+    ) -> Result<(), Fault> {
         let showtime = record.showtime;
-        let inheritance = self.backend.inherit(showtime).await?;
+        let inheritance = self.cluster.inherit(showtime).await?;
         for &(old, index) in inheritance.ended() {
             self.mirror.showtime(old).await?.changed(index);
         }
@@ -156,17 +158,17 @@ impl App {
             sale: record.sale.clone(),
             draw_secret: record.draw_secret,
         });
-        let created = self.backend.shard(showtime.group(), step(request, "create"), create).await?;
+        let created = self.cluster.shard(showtime.group(), step(request, "create"), create).await?;
         if !inheritance.is_created(&created.result) {
             created.outcome()?;
         }
         for command in inheritance.blocks(showtime, &layout.map) {
-            self.backend.shard(showtime.group(), RequestId(self.ids.draw()), command).await?.outcome()?;
+            self.cluster.shard(showtime.group(), RequestId(self.ids.draw()), command).await?.outcome()?;
         }
         self.begin_accessible(step(request, "accessible"), showtime, layout, accessible).await?;
         // Activation only goes forward, so it does no harm if somebody else has done it.
         let activate = DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None });
-        match self.backend.directory(step(request, "activate"), activate).await?.outcome()? {
+        match self.cluster.directory(step(request, "activate"), activate).await?.outcome()? {
             Outcome::ShowtimeStored { .. } => {}
             other => return Err(unexpected(&other)),
         }
@@ -177,7 +179,7 @@ impl App {
 }
 
 /// The settings of a new sale. By default it ends when the show begins.
-fn sale_until(starts_at: Timestamp, input: SaleInput, now: Timestamp) -> Result<Sale, Problem> {
+fn sale_until(starts_at: Timestamp, input: SaleChange, now: Timestamp) -> Result<Sale, Fault> {
     if starts_at <= now {
         return Err(out_of_bounds("startsAt", format!("{} has passed", time_text(starts_at))));
     }
@@ -193,21 +195,11 @@ fn sale_until(starts_at: Timestamp, input: SaleInput, now: Timestamp) -> Result<
 }
 
 /// One price for every category, in the order of the layout.
-pub(super) fn prices_of(layout: &Layout, mut given: BTreeMap<String, Money>) -> Result<Vec<Money>, Problem> {
+pub(super) fn prices_of(layout: &Layout, mut given: BTreeMap<String, Money>) -> Result<Vec<Money>, Fault> {
     let mut prices = Vec::with_capacity(layout.map.categories.len());
     for category in &layout.map.categories {
-        prices.push(given.remove(&category.name).ok_or_else(|| {
-            let field = format!("prices.{}", category.name);
-            Problem::unprocessable("price_missing", format!("{field}: every category needs a price"))
-                .with("field", field)
-        })?);
+        let missing = || Fault::PriceMissing { category: category.name.clone() };
+        prices.push(given.remove(&category.name).ok_or_else(missing)?);
     }
-    match given.keys().next() {
-        None => Ok(prices),
-        Some(name) => {
-            let field = format!("prices.{name}");
-            let detail = format!("{field}: the venue has no such category");
-            Err(Problem::unprocessable("no_such_category", detail).with("field", field))
-        }
-    }
+    given.into_keys().next().map_or(Ok(prices), |category| Err(Fault::UnknownCategory { category }))
 }

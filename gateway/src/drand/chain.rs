@@ -1,8 +1,8 @@
 //! The known chains of drand: when they publish their rounds, and how a round is checked.
 
-use crate::hex::{bytes_of_hex, from_hex};
 use drand_verify::{G1Pubkey, G2PubkeyRfc, Pubkey};
 use serde::Deserialize;
+use vestibule_api::hex::{bytes_of_hex, from_hex};
 use vestibule_engine::Timestamp;
 
 /// The prefix of a source that is a chain of drand; its hash follows.
@@ -132,8 +132,8 @@ impl Chain {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::hex::hex;
     use sha2::{Digest, Sha256};
+    use vestibule_api::hex::hex;
 
     const QUICKNET: &Chain = &Chain::KNOWN[0];
     const DEFAULT: &Chain = &Chain::KNOWN[1];

@@ -4,16 +4,14 @@
 //! A sale names a chain by `drand:` and its hash, and the number of a round. For the draw, the signature itself is
 //! recorded, so that everybody can check it offline.
 //!
-//! `chain`: the known chains, their timetables, and how signatures are checked. `plan`: which round a sale waits for.
-//! `relays`: fetches rounds. `watch`: gives them to the lines that wait.
+//! `chain`: the known chains, their timetables, and how signatures are checked. `round`: which round a sale waits for.
+//! `sources`: fetches rounds.
 
 mod chain;
-mod plan;
-mod relays;
-mod watch;
+mod round;
+mod sources;
 
-pub use crate::hex::bytes_of_hex;
 pub use chain::{BadRound, Chain};
-pub(crate) use plan::{PlanInput, planned};
-pub(crate) use relays::Relays;
-pub(crate) use watch::watch;
+pub(crate) use round::with_round;
+pub(crate) use sources::Sources;
+pub use vestibule_api::hex::bytes_of_hex;

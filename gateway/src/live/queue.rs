@@ -1,13 +1,13 @@
 //! `GET /showtimes/{id}/queue/live`: the public status of a line, as server-sent events.
 
-use super::{HEARTBEAT, Place};
-use crate::app::App;
-use crate::error::Problem;
-use crate::extract::Id;
-use crate::metrics::StreamEnd;
-use crate::mirror::{Showtime, Status};
-use crate::presence::{Stay, Watcher};
-use crate::since::Since;
+use crate::desk::Desk;
+use crate::ground::metrics::StreamEnd;
+use crate::ground::streams::{HEARTBEAT, OpenStream};
+use crate::http::asker::Watcher;
+use crate::http::extract::Id;
+use crate::http::problem::Problem;
+use crate::mirror::{Showtime, Status, StatusEvent};
+use crate::presence::Stay;
 use axum::body::Body;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -20,6 +20,7 @@ use std::time::Duration;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::broadcast::{Receiver, Sender};
 use tokio::time::{Instant, sleep_until};
+use vestibule_api::since::Since;
 use vestibule_engine::ShowtimeId;
 
 /// How often the status is checked, and sent at most.
@@ -28,25 +29,25 @@ const PACE: Duration = Duration::from_secs(1);
 const RETRY_MS: u128 = 1_000;
 
 /// Sends one event `status` at once, unless `Last-Event-ID` names it already, and one after every change.
-pub(crate) async fn queue(
-    State(app): State<Arc<App>>,
+pub(crate) async fn watch(
+    State(desk): State<Arc<Desk>>,
     Id(id): Id<ShowtimeId>,
     watcher: Watcher,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let place = app.live.enter("queue")?;
-    let showtime = app.mirror.showtime(id).await?;
+    let open = desk.streams.enter("queue")?;
+    let showtime = desk.mirror.showtime(id).await?;
     let coming = showtime.rooms.queue.join(|readers| drop(tokio::spawn(write(Arc::clone(&showtime), readers))));
     let status = showtime.status().await?;
     let last_id = headers.get("last-event-id").and_then(|id| id.to_str().ok()?.parse().ok());
-    let has_seen = status.history != 0 && last_id == Some(place_of(&status));
-    let seen = StatusEvent::new(&status);
-    let mut first = retry(&app).to_vec();
+    let has_seen = status.history != 0 && last_id == Some(last_event(&status));
+    let seen = event_of(&status);
+    let mut first = retry(&desk).to_vec();
     if !has_seen {
         first.extend_from_slice(&seen.event);
     }
-    let stay = watcher.stays(&app, id);
-    let reader = Reader { app, place, coming, seen, first: Some(first.into()), is_over: false, _stay: stay };
+    let stay = watcher.stays(&desk, id);
+    let reader = Reader { desk, open, coming, seen, first: Some(first.into()), is_over: false, _stay: stay };
     let body = Body::from_stream(stream::unfold(reader, |mut reader| async {
         let bytes = reader.next().await?;
         Some((Ok::<_, Infallible>(bytes), reader))
@@ -61,8 +62,8 @@ pub(crate) async fn queue(
 }
 
 /// Tells a browser after how long to reconnect. It differs between clients: they may all lose their streams at once.
-fn retry(app: &App) -> Bytes {
-    let millis = RETRY_MS + app.ids.draw() % app.live.spread().as_millis();
+fn retry(desk: &Desk) -> Bytes {
+    let millis = RETRY_MS + desk.ids.draw() % desk.streams.spread().as_millis();
     format!("retry: {millis}\n\n").into()
 }
 
@@ -72,58 +73,40 @@ async fn write(showtime: Arc<Showtime>, readers: Sender<StatusEvent>) {
     while showtime.rooms.queue.is_wanted(&readers) {
         match showtime.status().await {
             Ok(status) => {
-                let event = StatusEvent::new(&status);
+                let event = event_of(&status);
                 if last.as_ref() != Some(&event) {
                     // It fails only if all clients have left.
                     let _ = readers.send(event.clone());
                     last = Some(event);
                 }
             }
-            Err(problem) => tracing::debug!(showtime = %showtime.id(), code = problem.code(), "no status to send"),
+            Err(problem) => tracing::debug!(showtime = %showtime.id(), code = %problem.code(), "no status to send"),
         }
         tokio::time::sleep(PACE).await;
     }
 }
 
-fn place_of(status: &Status) -> Since {
+fn last_event(status: &Status) -> Since {
     Since::new(status.history, status.view.sequence)
 }
 
-/// A status as an event. Two are equal if nothing happened to this showtime in between: the sequence alone also counts
-/// changes of others.
-#[derive(Debug, Clone)]
-pub(super) struct StatusEvent {
-    history: u64,
-    chain: [u8; 32],
-    rate_achieved: u32,
-    event: Bytes,
-}
-
-impl PartialEq for StatusEvent {
-    fn eq(&self, other: &Self) -> bool {
-        (self.history, self.chain, self.rate_achieved) == (other.history, other.chain, other.rate_achieved)
-    }
-}
-
-impl StatusEvent {
-    fn new(status: &Status) -> Self {
-        let (id, body) = (place_of(status), status.body.plain());
-        let mut event = Vec::with_capacity(body.len() + 80);
-        event.extend_from_slice(format!("event: status\nid: {id}\ndata: ").as_bytes());
-        // JSON without white space has no line breaks, so one `data:` line holds it.
-        event.extend_from_slice(body);
-        event.extend_from_slice(b"\n\n");
-        let (history, view) = (status.history, &status.view);
-        Self { history, chain: view.chain, rate_achieved: view.rate_achieved, event: event.into() }
-    }
+fn event_of(status: &Status) -> StatusEvent {
+    let (id, body) = (last_event(status), status.body.plain());
+    let mut event = Vec::with_capacity(body.len() + 80);
+    event.extend_from_slice(format!("event: status\nid: {id}\ndata: ").as_bytes());
+    // JSON without white space has no line breaks, so one `data:` line holds it.
+    event.extend_from_slice(body);
+    event.extend_from_slice(b"\n\n");
+    let (history, view) = (status.history, &status.view);
+    StatusEvent { history, chain: view.chain, rate_achieved: view.rate_achieved, event: event.into() }
 }
 
 /// An event, since scripts see no comments: without it they cannot tell a quiet line from a dead connection.
 const ALIVE: &[u8] = b"event: alive\ndata: {}\n\n";
 
 struct Reader {
-    app: Arc<App>,
-    place: Place,
+    desk: Arc<Desk>,
+    open: OpenStream,
     coming: Receiver<StatusEvent>,
     seen: StatusEvent,
     first: Option<Bytes>,
@@ -145,10 +128,10 @@ impl Reader {
         let silent_until = Instant::now() + HEARTBEAT;
         loop {
             tokio::select! {
-                () = self.place.stopped() => {
-                    self.place.end = StreamEnd::Stopped;
+                () = self.open.stopped() => {
+                    self.open.end = StreamEnd::Stopped;
                     self.is_over = true;
-                    return Some(retry(&self.app));
+                    return Some(retry(&self.desk));
                 }
                 event = self.coming.recv() => match event {
                     Ok(event) if event == self.seen => {}
@@ -161,7 +144,7 @@ impl Reader {
                     Err(RecvError::Closed) => return None,
                 },
                 // The number of clients changes, and with it the time over which they spread.
-                () = sleep_until(silent_until) => return Some([&retry(&self.app), ALIVE].concat().into()),
+                () = sleep_until(silent_until) => return Some([&retry(&self.desk), ALIVE].concat().into()),
             }
         }
     }

@@ -1,27 +1,27 @@
 //! `GET /showtimes/{id}/live`: the seats of a showtime over a WebSocket, first all of them and then the changes.
 
-use super::{HEARTBEAT, Place};
-use crate::app::App;
-use crate::body::Media;
-use crate::connection::Connection;
-use crate::error::Problem;
-use crate::extract::{Id, Query};
-use crate::metrics::StreamEnd;
+use crate::desk::Desk;
+use crate::ground::metrics::StreamEnd;
+use crate::ground::streams::{HEARTBEAT, OpenStream};
+use crate::http::asker::Watcher;
+use crate::http::connection::Connection;
+use crate::http::extract::{Id, Query};
+use crate::http::problem::Problem;
 use crate::mirror::{Rendered, Showtime};
-use crate::presence::Watcher;
-use crate::since::Since;
 use axum::Extension;
 use axum::extract::State;
 use axum::extract::ws::rejection::WebSocketUpgradeRejection;
 use axum::extract::ws::{CloseFrame, Message, Utf8Bytes, WebSocket, WebSocketUpgrade};
 use axum::response::Response;
-use http::StatusCode;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::broadcast::{Receiver, Sender};
 use tokio::time::{Instant, sleep, sleep_until, timeout};
-use vestibule_engine::{Sequence, ShowtimeId};
+use vestibule_api::Code;
+use vestibule_api::media::Media;
+use vestibule_api::since::Since;
+use vestibule_engine::ShowtimeId;
 
 /// The least time between two messages, and how much it grows with each client: with many clients, more changes go into
 /// one message.
@@ -41,8 +41,8 @@ const CLOSE_SLOW: u16 = 4408;
 
 /// Sends the seats in the compact form of `GET /showtimes/{id}/seats`: all of them, or what changed after `?since=`,
 /// and from then on every change.
-pub(crate) async fn seats(
-    State(app): State<Arc<App>>,
+pub(crate) async fn watch(
+    State(desk): State<Arc<Desk>>,
     Id(id): Id<ShowtimeId>,
     query: Query,
     watcher: Watcher,
@@ -52,51 +52,30 @@ pub(crate) async fn seats(
     let since: Option<Since> = query.parsed("since")?;
     let upgrade = upgrade.map_err(|rejection| {
         let detail = format!("this is a WebSocket: {}", rejection.body_text());
-        Problem::new(StatusCode::UPGRADE_REQUIRED, "upgrade_required", detail)
+        Problem::new(Code::UpgradeRequired, detail)
     })?;
-    let place = app.live.enter("seats")?;
-    let showtime = app.mirror.seats(id).await?;
+    let open = desk.streams.enter("seats")?;
+    let showtime = desk.mirror.seats(id).await?;
     let changes = showtime.rooms.seats.join(|readers| {
         showtime.begin_live();
         tokio::spawn(write(Arc::clone(&showtime), readers));
     });
     showtime.caught_up(since).await;
-    let first = showtime.rendered(Media::CompactSeats, since).and_then(SeatsMessage::new);
-    let first = first.ok_or_else(|| Problem::unavailable("unavailable", "the seats are not loaded yet"))?;
+    let first = showtime.rendered(Media::CompactSeats, since);
+    let first = first.ok_or_else(|| Problem::new(Code::Unavailable, "the seats are not loaded yet"))?;
     let upgrade = upgrade.read_buffer_size(INPUT_LEN_MAX).write_buffer_size(0).max_message_size(INPUT_LEN_MAX);
-    let stay = watcher.stays(&app, id);
+    let stay = watcher.stays(&desk, id);
     Ok(upgrade.on_upgrade(async move |socket| {
-        Reader { app, socket, place, changes }.run(first).await;
+        Reader { desk, socket, open, changes }.run(first).await;
         // Until here the socket counts as a connection, and its client is here.
         drop((connection, stay));
     }))
 }
 
-/// A message to clients, and the state that it shows.
-#[derive(Debug, Clone)]
-pub(super) struct SeatsMessage {
-    history: u64,
-    sequence: Sequence,
-    text: Utf8Bytes,
-}
-
-impl SeatsMessage {
-    fn new(rendered: Rendered) -> Option<Self> {
-        // JSON is UTF-8.
-        let text = Utf8Bytes::try_from(rendered.body.plain().clone()).ok()?;
-        Some(Self { history: rendered.history, sequence: rendered.sequence, text })
-    }
-
-    /// Whether a client that has this message does not need the other.
-    fn is_newer_than(&self, other: &Self) -> bool {
-        self.history == other.history && self.sequence > other.sequence
-    }
-}
-
 /// Writes changes for all clients, while there are any.
-async fn write(showtime: Arc<Showtime>, readers: Sender<SeatsMessage>) {
+async fn write(showtime: Arc<Showtime>, readers: Sender<Rendered>) {
     while showtime.rooms.seats.is_wanted(&readers) {
-        if let Some(message) = showtime.next_live(Instant::now() + HEARTBEAT).await.and_then(SeatsMessage::new) {
+        if let Some(message) = showtime.next_live(Instant::now() + HEARTBEAT).await {
             // It fails only if all clients have left.
             let _ = readers.send(message);
         }
@@ -105,10 +84,10 @@ async fn write(showtime: Arc<Showtime>, readers: Sender<SeatsMessage>) {
 }
 
 struct Reader {
-    app: Arc<App>,
+    desk: Arc<Desk>,
     socket: WebSocket,
-    place: Place,
-    changes: Receiver<SeatsMessage>,
+    open: OpenStream,
+    changes: Receiver<Rendered>,
 }
 
 /// Why a stream ends.
@@ -120,13 +99,13 @@ enum End {
 }
 
 impl Reader {
-    async fn run(mut self, first: SeatsMessage) {
-        let end = match self.send(Message::Text(first.text.clone())).await {
+    async fn run(mut self, first: Rendered) {
+        let end = match self.show(&first).await {
             Ok(()) => self.forward(&first).await,
             Err(end) => end,
         };
         if let End::Closed(code, reason) = end {
-            self.place.end = match code {
+            self.open.end = match code {
                 CLOSE_RESTART => StreamEnd::Stopped,
                 CLOSE_SLOW => StreamEnd::Slow,
                 _ => StreamEnd::Left,
@@ -144,21 +123,21 @@ impl Reader {
     }
 
     /// Sends changes until there is a reason to end.
-    async fn forward(&mut self, first: &SeatsMessage) -> End {
+    async fn forward(&mut self, first: &Rendered) -> End {
         let mut check_at = Instant::now() + HEARTBEAT;
         let mut is_alive = true;
         loop {
             tokio::select! {
-                () = self.place.stopped() => {
-                    let within = self.app.live.spread().as_secs();
+                () = self.open.stopped() => {
+                    let within = self.desk.streams.spread().as_secs();
                     let reason = format!("this gateway stops: come again within {within} s");
                     return End::Closed(CLOSE_RESTART, reason.into());
                 }
                 changes = self.changes.recv() => match changes {
                     // It was written before `first` was read.
-                    Ok(changes) if first.is_newer_than(&changes) => {}
+                    Ok(changes) if first.history == changes.history && first.sequence > changes.sequence => {}
                     Ok(changes) => {
-                        if let Err(end) = self.send(Message::Text(changes.text)).await {
+                        if let Err(end) = self.show(&changes).await {
                             return end;
                         }
                     }
@@ -187,12 +166,18 @@ impl Reader {
         }
     }
 
+    async fn show(&mut self, seats: &Rendered) -> Result<(), End> {
+        // JSON is UTF-8.
+        let text = Utf8Bytes::try_from(seats.body.plain().clone()).map_err(|_| End::Gone)?;
+        self.send(Message::Text(text)).await
+    }
+
     /// Sends a message. If the client does not read it, this ends by the write timeout of the connection, or when the
     /// gateway stops.
     async fn send(&mut self, message: Message) -> Result<(), End> {
-        let Self { socket, place, .. } = self;
+        let Self { socket, open, .. } = self;
         let stopped = async {
-            place.stopped().await;
+            open.stopped().await;
             sleep(CLOSE_PATIENCE).await;
         };
         tokio::select! {

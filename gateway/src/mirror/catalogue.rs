@@ -10,9 +10,8 @@
 //! Nothing is read while nobody searches. A search waits shortly for what is being read. Then it takes the copy as it
 //! is; while there is none, it asks the directory.
 
-use crate::backend::Backend;
-use crate::error::Problem;
-use crate::zones;
+use crate::ground::fault::Fault;
+use crate::ground::zones;
 use jiff::civil::Date;
 use parking_lot::{Mutex, RwLock};
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,6 +20,8 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{Semaphore, watch};
 use tokio::time::Instant;
+use vestibule_api::bodies::catalogue::SEARCH_LEN_MAX;
+use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{
     CatalogueEvent, CataloguePart, DirectoryQuery, EventEntry, EventFilter, EventId, EventText, Millis, Sequence,
     Timestamp, Wanted,
@@ -51,7 +52,7 @@ const OVER_AFTER: Millis = Millis(24 * 60 * 60 * 1_000);
 pub(crate) struct Catalogue(Arc<Inner>);
 
 struct Inner {
-    backend: Backend,
+    cluster: ClusterCalls,
     copy: RwLock<Option<Copied>>,
     reading: Mutex<Reading>,
     /// Changes whenever a task has ended.
@@ -140,9 +141,9 @@ struct Search<'a> {
 }
 
 impl Catalogue {
-    pub(crate) fn new(backend: Backend) -> Self {
+    pub(crate) fn new(cluster: ClusterCalls) -> Self {
         let (copy, reading, ended) = (RwLock::default(), Mutex::default(), watch::Sender::new(()));
-        Self(Arc::new(Inner { backend, copy, reading, ended, turns: Semaphore::new(1) }))
+        Self(Arc::new(Inner { cluster, copy, reading, ended, turns: Semaphore::new(1) }))
     }
 
     /// Searches the copy. `None` if there is none, or if it lacks a change that was made through this gateway.
@@ -169,7 +170,7 @@ impl Catalogue {
     }
 
     fn is_fresh(&self) -> bool {
-        let index = self.0.backend.directory_index();
+        let index = self.0.cluster.directory_index();
         self.0.copy.read().as_ref().is_some_and(|copy| copy.index >= index && copy.read_at.elapsed() < FRESH)
     }
 
@@ -197,7 +198,7 @@ impl Catalogue {
     /// Looks at some more events. `true` when the search is over, `None` if there is no copy to search.
     fn look(&self, search: &mut Search<'_>) -> Option<bool> {
         let copy = self.0.copy.read();
-        let copy = copy.as_ref().filter(|copy| copy.index >= self.0.backend.directory_index())?;
+        let copy = copy.as_ref().filter(|copy| copy.index >= self.0.cluster.directory_index())?;
         search.found.age = copy.read_at.elapsed();
         let limit = search.filter.limit as usize;
         // If the last event of the page before is gone, the list begins again.
@@ -279,7 +280,7 @@ impl Inner {
     /// Brings the copy up to date. `Err` tells how long to wait before the next attempt.
     async fn read(&self) -> Result<(), Duration> {
         loop {
-            let (read_at, index) = (Instant::now(), self.backend.directory_index());
+            let (read_at, index) = (Instant::now(), self.cluster.directory_index());
             let known = self.copy.read().as_ref().map(|copy| (copy.history, copy.sequence));
             let Some((history, sequence)) = known else { return self.read_all().await };
             let query = DirectoryQuery::CatalogueSince { history, sequence };
@@ -304,7 +305,7 @@ impl Inner {
 
     /// Makes a new copy.
     async fn read_all(&self) -> Result<(), Duration> {
-        let (read_at, index) = (Instant::now(), self.backend.directory_index());
+        let (read_at, index) = (Instant::now(), self.cluster.directory_index());
         let mut copy = Copied {
             events: BTreeMap::new(),
             planned: BTreeSet::new(),
@@ -335,11 +336,11 @@ impl Inner {
 
     /// Asks any replica that has applied `index`. `Ok(None)`: the changes are not known any more.
     async fn part(&self, query: &DirectoryQuery, index: u64) -> Result<Option<Box<CataloguePart>>, Duration> {
-        match self.backend.catalogue(query, index).await {
+        match self.cluster.catalogue(query, index).await {
             Ok(Some(part)) => Ok(part),
             Ok(None) => Err(UPGRADE_PAUSE),
-            Err(problem) => {
-                tracing::debug!(code = problem.code(), "the catalogue cannot be read");
+            Err(error) => {
+                tracing::debug!(code = %Fault::from(error).code(), "the catalogue cannot be read");
                 Err(PAUSE)
             }
         }
@@ -361,24 +362,22 @@ impl Copied {
     }
 }
 
-/// The longest text of a search, in characters: as many as the fields of the page take.
-pub(crate) const TEXT_LEN_MAX: usize = 200;
 /// The most words of a search.
 const WORDS_MAX: usize = 20;
 
 /// Refuses a search whose texts are longer than anybody needs.
-pub(crate) fn check_search(filter: &EventFilter) -> Result<(), Problem> {
+pub(crate) fn check_search(filter: &EventFilter) -> Result<(), Fault> {
     let texts = [("q", &filter.text), ("city", &filter.city), ("category", &filter.category)];
     for (field, text) in texts.into_iter().filter_map(|(field, text)| Some((field, text.as_deref()?))) {
         let len = text.chars().count();
-        if len > TEXT_LEN_MAX {
-            let detail = format!("{field} has {len} characters, and a search takes {TEXT_LEN_MAX} at most");
-            return Err(Problem::malformed(detail).with("field", field));
+        if len > SEARCH_LEN_MAX {
+            let detail = format!("{field} has {len} characters, and a search takes {SEARCH_LEN_MAX} at most");
+            return Err(Fault::Malformed(detail).of_field(field));
         }
         let words = text.split_whitespace().count();
         if words > WORDS_MAX {
             let detail = format!("{field} has {words} words, and a search takes {WORDS_MAX} at most");
-            return Err(Problem::malformed(detail).with("field", field));
+            return Err(Fault::Malformed(detail).of_field(field));
         }
     }
     Ok(())

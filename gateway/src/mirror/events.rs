@@ -1,14 +1,13 @@
 //! What this gateway knows of the events of one group: to which history they belong, and which were applied.
 
 use super::holders::Holders;
-use crate::backend::Backend;
-use crate::flights::Flights;
+use crate::ground::flights::Flights;
 use parking_lot::Mutex;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::Instant;
-use vestibule_cluster::Consistency;
+use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{EventRecord, GroupId, Sequence};
 
 /// How long the number of a history is trusted. It changes when a group gets its first one, and when a cluster is
@@ -21,7 +20,7 @@ const REACH_AGE_MAX: Duration = Duration::from_millis(100);
 
 pub(crate) struct GroupEvents {
     group: GroupId,
-    backend: Backend,
+    cluster: ClusterCalls,
     /// The number of the history, and when it was read.
     history: Mutex<Option<(u64, Instant)>>,
     asking: Flights<(), Option<u64>>,
@@ -33,10 +32,10 @@ pub(crate) struct GroupEvents {
 }
 
 impl GroupEvents {
-    pub(super) fn new(group: GroupId, backend: Backend, holders: Arc<Holders>) -> Self {
+    pub(super) fn new(group: GroupId, cluster: ClusterCalls, holders: Arc<Holders>) -> Self {
         Self {
             group,
-            backend,
+            cluster,
             history: Mutex::new(None),
             asking: Flights::default(),
             reach: Mutex::default(),
@@ -71,7 +70,7 @@ impl GroupEvents {
 
     /// The number of the history, as any replica has it now.
     pub(super) async fn ask_history(&self) -> Option<u64> {
-        let answer = self.backend.history(self.group, Consistency::AppliedMin(0)).await.ok()?;
+        let answer = self.cluster.history(self.group, Consistency::AppliedMin(0)).await.ok()?;
         let history = answer.map_or(0, |(history, _)| history);
         *self.history.lock() = Some((history, Instant::now()));
         Some(history)
@@ -103,7 +102,7 @@ impl GroupEvents {
             }
             reach.1 = Some(Instant::now());
         }
-        if let Ok(Some((_, last))) = self.backend.history(self.group, Consistency::Linearizable).await {
+        if let Ok(Some((_, last))) = self.cluster.history(self.group, Consistency::Linearizable).await {
             self.reach.lock().0 = last;
         }
     }

@@ -12,9 +12,8 @@
 
 use super::events::GroupEvents;
 use super::showtime::Showtime;
-use crate::backend::Backend;
-use crate::error::Problem;
-use crate::metrics::Metrics;
+use crate::ground::fault::Fault;
+use crate::ground::metrics::Metrics;
 use futures::StreamExt;
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
@@ -22,7 +21,7 @@ use std::sync::{Arc, Weak};
 use std::time::Duration;
 use tokio::sync::mpsc;
 use tokio::time::{Instant, MissedTickBehavior};
-use vestibule_cluster::{Consistency, WatchError};
+use vestibule_cluster::{ClusterCalls, Consistency, WatchError};
 use vestibule_engine::{GroupId, SeatsView, Sequence, ShardAnswer, ShardQuery, ShowtimeId};
 
 /// The pause before a broken watch or a failed snapshot is retried; it doubles up to the maximum.
@@ -34,18 +33,19 @@ const SILENCE_MAX: Duration = Duration::from_secs(1);
 /// A cheap handle on the task that follows a group.
 #[derive(Clone)]
 pub(super) struct Feed {
+    /// It needs no bound of its own: a showtime in the cache is sent once.
     newcomers: mpsc::UnboundedSender<Arc<Showtime>>,
     /// When the feed was last known to have all events.
     complete_at: Arc<Mutex<Instant>>,
 }
 
 impl Feed {
-    pub(super) fn start(group: GroupId, backend: Backend, metrics: Metrics, events: Arc<GroupEvents>) -> Self {
+    pub(super) fn start(group: GroupId, cluster: ClusterCalls, metrics: Metrics, events: Arc<GroupEvents>) -> Self {
         let (newcomers, arriving) = mpsc::unbounded_channel();
         let complete_at = Arc::new(Mutex::new(Instant::now()));
         let task = Task {
             group,
-            backend,
+            cluster,
             metrics,
             events,
             arriving,
@@ -71,7 +71,7 @@ impl Feed {
 
 struct Task {
     group: GroupId,
-    backend: Backend,
+    cluster: ClusterCalls,
     metrics: Metrics,
     events: Arc<GroupEvents>,
     arriving: mpsc::UnboundedReceiver<Arc<Showtime>>,
@@ -89,7 +89,7 @@ type Snapshot = (u64, Box<SeatsView>);
 /// The answer to a request for a snapshot.
 struct Loaded {
     showtime: ShowtimeId,
-    answer: Result<Option<Snapshot>, Problem>,
+    answer: Result<Option<Snapshot>, Fault>,
     pause: Duration,
 }
 
@@ -142,7 +142,7 @@ impl Task {
                     showtime
                 }
             };
-            match snapshot(&self.backend, &self.events, &first).await {
+            match snapshot(&self.cluster, &self.events, &first).await {
                 Ok(Some((history, view))) => {
                     let next = view.sequence + 1;
                     (self.next, self.history) = (Some(next), history);
@@ -156,8 +156,8 @@ impl Task {
                     self.followed.remove(&first.id());
                     first.stop_following();
                 }
-                Err(problem) => {
-                    tracing::debug!(group = %self.group, code = problem.code(), "no snapshot of the seats");
+                Err(fault) => {
+                    tracing::debug!(group = %self.group, code = %fault.code(), "no snapshot of the seats");
                     drop(first);
                     tokio::time::sleep(pause).await;
                     pause = (pause * 2).min(PAUSE_MAX);
@@ -169,7 +169,8 @@ impl Task {
     /// Follows the group from `from` on until the watch breaks.
     async fn watch(&mut self, from: Sequence, pause: &mut Duration) -> Ended {
         let mut next = from;
-        let mut events = self.backend.watch(self.group, from);
+        let mut events = self.cluster.watch(self.group, from);
+        // Each showtime has one snapshot under way at most.
         let (loads, mut loaded) = mpsc::unbounded_channel::<Loaded>();
         // A showtime whose seats do not reach up to `from` needs a new snapshot.
         for showtime in self.followed.values().filter_map(Weak::upgrade) {
@@ -259,14 +260,14 @@ impl Task {
         };
         // One check at a time.
         let Ok(place) = checks.clone().try_reserve_owned() else { return };
-        let backend = self.backend.clone();
+        let cluster = self.cluster.clone();
         tokio::spawn(async move {
             let group = showtime.group();
-            match backend.history(group, Consistency::Linearizable).await {
+            match cluster.history(group, Consistency::Linearizable).await {
                 Ok(Some((history, last))) => drop(place.send(Checked { history: Some(history), last })),
                 Ok(None) => {
                     let query = ShardQuery::Showtime(showtime.id());
-                    let answer = backend.ask_shard(group, &query, Consistency::Linearizable).await;
+                    let answer = cluster.ask_shard(group, &query, Consistency::Linearizable).await;
                     if let Ok((ShardAnswer::Showtime(Some(view)), _)) = answer {
                         place.send(Checked { history: None, last: view.sequence });
                     }
@@ -283,12 +284,12 @@ impl Task {
     }
 
     fn ask(&self, showtime: &Arc<Showtime>, loads: &mpsc::UnboundedSender<Loaded>, pause: Duration) {
-        let (backend, events, loads) = (self.backend.clone(), Arc::clone(&self.events), loads.clone());
+        let (cluster, events, loads) = (self.cluster.clone(), Arc::clone(&self.events), loads.clone());
         let (id, showtime) = (showtime.id(), Arc::downgrade(showtime));
         tokio::spawn(async move {
             tokio::time::sleep(pause).await;
             let Some(showtime) = showtime.upgrade() else { return };
-            let answer = snapshot(&backend, &events, &showtime).await;
+            let answer = snapshot(&cluster, &events, &showtime).await;
             // If the watch has ended, the next one asks again.
             let _ = loads.send(Loaded { showtime: id, answer, pause });
         });
@@ -303,11 +304,15 @@ enum Ended {
     Broken(WatchError),
 }
 
-async fn snapshot(backend: &Backend, events: &GroupEvents, showtime: &Showtime) -> Result<Option<Snapshot>, Problem> {
+async fn snapshot(
+    cluster: &ClusterCalls,
+    events: &GroupEvents,
+    showtime: &Showtime,
+) -> Result<Option<Snapshot>, Fault> {
     // Read before the seats: if another history begins in between, the next check finds this one outdated.
     let history = events.ask_history().await.unwrap_or(0);
     let query = ShardQuery::Seats(showtime.id());
     let pick = |answer| if let ShardAnswer::Seats(view) = answer { view } else { None };
-    let found = backend.find_in_shard(showtime.group(), &query, 0, pick).await?;
+    let found = cluster.find_in_shard(showtime.group(), &query, 0, pick).await?;
     Ok(found.map(|(view, _)| (history, view)))
 }

@@ -1,267 +1,28 @@
 //! What the gateway caches so that reads do not reach the leaders: layouts, seats, public status, the catalogue.
 //!
 //! All of it can be dropped at any time: it is read from the cluster again when it is needed.
+//!
+//! `layout`: a venue's seats and their names. `showtime`: one showtime, with its `seats` and the `rooms` of its streams. `feed`:
+//! follows the `events` of a group. `cache`: all showtimes and layouts. `catalogue`: the list of events, for searches.
+//! `playbill`: single events, for pages.
 
+mod cache;
 mod catalogue;
 mod events;
 mod feed;
 mod holders;
-pub(crate) mod own_writes;
+mod layout;
+mod own_writes;
+mod playbill;
+mod rooms;
 mod seats;
 mod showtime;
 
-use crate::backend::Backend;
-use crate::config::GatewayConfig;
-use crate::error::Problem;
-use crate::flights::Flights;
-use crate::layout::Layout;
-use crate::metrics::Metrics;
-pub(crate) use catalogue::{Calendar, Catalogue, EventsFound, TEXT_LEN_MAX, check_search};
-use events::GroupEvents;
-use feed::Feed;
-use holders::Holders;
-use lru::LruCache;
+pub(crate) use cache::Mirror;
+pub(crate) use catalogue::{Calendar, Catalogue, EventsFound, check_search};
+pub(crate) use layout::Layout;
 pub(crate) use own_writes::Fact;
-use parking_lot::Mutex;
-pub(crate) use seats::{CompactSeats, Rendered, SeatsBody};
-pub(crate) use showtime::{Showtime, ShowtimeInfo, Status, no_such_showtime};
-use std::collections::BTreeMap;
-use std::num::NonZeroUsize;
-use std::sync::{Arc, Weak};
-use std::time::Duration;
-use tokio::time::Instant;
-use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, GroupId, HoldId, Holder, ShowtimeId, ShowtimeState, TicketId, UserId, VenueId,
-};
-
-/// Showtimes that do not exist are remembered for this long, so that guessed ids do not reach the directory.
-const ABSENT_AGE_MAX: Duration = Duration::from_secs(1);
-const ABSENT_MAX: usize = 10_000;
-/// Tickets whose last change through this gateway is remembered.
-const POSITIONS_MAX: usize = 200_000;
-/// When somebody names an unknown group, the number of groups is asked for at most this often.
-const GROUPS_AGE_MIN: Duration = Duration::from_secs(1);
-
-/// The cache of a gateway.
-pub(crate) struct Mirror {
-    backend: Backend,
-    config: Arc<GatewayConfig>,
-    metrics: Metrics,
-    showtimes: Mutex<LruCache<ShowtimeId, Arc<Showtime>>>,
-    /// Showtimes that are in use, for instance by open streams, even if they have dropped out of `showtimes`. Loading a
-    /// second copy would take the feed away from the first.
-    held: Mutex<BTreeMap<ShowtimeId, Weak<Showtime>>>,
-    absent: Mutex<LruCache<ShowtimeId, Instant>>,
-    layouts: Mutex<LruCache<VenueId, Arc<Layout>>>,
-    showtimes_loading: Flights<ShowtimeId, Arc<Showtime>>,
-    layouts_loading: Flights<VenueId, Arc<Layout>>,
-    feeds: Mutex<BTreeMap<GroupId, Feed>>,
-    events: Mutex<BTreeMap<GroupId, Arc<GroupEvents>>>,
-    groups: Mutex<Option<(u32, Instant)>>,
-    /// The log index of the last change of a ticket made through this gateway.
-    positions: Mutex<LruCache<TicketId, u64>>,
-    holders: Arc<Holders>,
-}
-
-fn bounded<K: std::hash::Hash + Eq, V>(max: usize) -> Mutex<LruCache<K, V>> {
-    Mutex::new(LruCache::new(NonZeroUsize::new(max).unwrap_or(NonZeroUsize::MIN)))
-}
-
-impl Mirror {
-    pub(crate) fn new(backend: Backend, config: Arc<GatewayConfig>, metrics: Metrics) -> Self {
-        Self {
-            backend,
-            metrics,
-            showtimes: bounded(config.showtimes_max),
-            held: Mutex::default(),
-            absent: bounded(ABSENT_MAX),
-            layouts: bounded(config.layouts_max),
-            showtimes_loading: Flights::default(),
-            layouts_loading: Flights::default(),
-            feeds: Mutex::default(),
-            events: Mutex::default(),
-            groups: Mutex::new(None),
-            positions: bounded(POSITIONS_MAX),
-            holders: Arc::default(),
-            config,
-        }
-    }
-
-    /// A showtime that is on sale, or was.
-    pub(crate) async fn showtime(self: &Arc<Self>, id: ShowtimeId) -> Result<Arc<Showtime>, Problem> {
-        if let Some(showtime) = self.known_showtime(id)? {
-            return Ok(showtime);
-        }
-        let mirror = Arc::clone(self);
-        self.showtimes_loading.join(id, || async move { mirror.load_showtime(id).await }).await
-    }
-
-    /// A showtime that is in memory. Fails if it did not exist a moment ago.
-    fn known_showtime(&self, id: ShowtimeId) -> Result<Option<Arc<Showtime>>, Problem> {
-        if let Some(showtime) = self.showtimes.lock().get(&id) {
-            return Ok(Some(Arc::clone(showtime)));
-        }
-        if self.absent.lock().get(&id).is_some_and(|since| since.elapsed() < ABSENT_AGE_MAX) {
-            return Err(no_such_showtime());
-        }
-        let held = self.held.lock().get(&id).and_then(Weak::upgrade);
-        if let Some(showtime) = &held {
-            self.showtimes.lock().put(id, Arc::clone(showtime));
-        }
-        Ok(held)
-    }
-
-    async fn load_showtime(self: &Arc<Self>, id: ShowtimeId) -> Result<Arc<Showtime>, Problem> {
-        if let Some(showtime) = self.known_showtime(id)? {
-            return Ok(showtime);
-        }
-        let on_sale = |answer| match answer {
-            DirectoryAnswer::Showtime(found) => found.filter(|record| record.state != ShowtimeState::Provisioning),
-            _ => None,
-        };
-        let Some((record, _)) = self.backend.find_in_directory(&DirectoryQuery::Showtime(id), on_sale).await? else {
-            self.absent.lock().put(id, Instant::now());
-            return Err(no_such_showtime());
-        };
-        let layout = self.layout(record.venue).await?;
-        let (backend, config) = (self.backend.clone(), Arc::clone(&self.config));
-        let showtime = Showtime::new(ShowtimeInfo::from(&*record), layout, backend, config, self.events(id.group()));
-        let mut held = self.held.lock();
-        held.retain(|_, showtime| showtime.strong_count() > 0);
-        // Another request may have loaded it meanwhile, if this one began before the showtime appeared.
-        let showtime = held.get(&id).and_then(Weak::upgrade).unwrap_or(showtime);
-        held.insert(id, Arc::downgrade(&showtime));
-        drop(held);
-        self.showtimes.lock().put(id, Arc::clone(&showtime));
-        Ok(showtime)
-    }
-
-    /// A showtime now exists. Forget that it did not.
-    pub(crate) fn appeared(&self, id: ShowtimeId) {
-        self.showtimes_loading.forget(&id);
-        self.absent.lock().pop(&id);
-    }
-
-    /// The events of a group, as far as this gateway knows them.
-    fn events(&self, group: GroupId) -> Arc<GroupEvents> {
-        let mut events = self.events.lock();
-        let new = || Arc::new(GroupEvents::new(group, self.backend.clone(), Arc::clone(&self.holders)));
-        Arc::clone(events.entry(group).or_insert_with(new))
-    }
-
-    /// The layout of a venue.
-    pub(crate) async fn layout(self: &Arc<Self>, venue: VenueId) -> Result<Arc<Layout>, Problem> {
-        if let Some(layout) = self.layouts.lock().get(&venue) {
-            return Ok(Arc::clone(layout));
-        }
-        let mirror = Arc::clone(self);
-        self.layouts_loading.join(venue, || async move { mirror.load_layout(venue).await }).await
-    }
-
-    async fn load_layout(&self, venue: VenueId) -> Result<Arc<Layout>, Problem> {
-        if let Some(layout) = self.layouts.lock().get(&venue) {
-            return Ok(Arc::clone(layout));
-        }
-        let pick = |answer| match answer {
-            DirectoryAnswer::Venue(found) => found,
-            _ => None,
-        };
-        let found = self.backend.find_in_directory(&DirectoryQuery::Venue(venue), pick).await?;
-        let (record, _) = found.ok_or_else(|| Problem::not_found("no_such_venue", "there is no such venue"))?;
-        let layout = Arc::new(Layout::new(&record)?);
-        self.layouts.lock().put(venue, Arc::clone(&layout));
-        Ok(layout)
-    }
-
-    /// Drops the layout of a venue, because it has changed.
-    pub(crate) fn forget_layout(&self, venue: VenueId) {
-        self.layouts_loading.forget(&venue);
-        self.layouts.lock().pop(&venue);
-    }
-
-    /// A showtime whose seats are followed by a feed.
-    pub(crate) async fn seats(self: &Arc<Self>, id: ShowtimeId) -> Result<Arc<Showtime>, Problem> {
-        let showtime = self.showtime(id).await?;
-        if showtime.start_following() {
-            let group = showtime.group();
-            let start = || Feed::start(group, self.backend.clone(), self.metrics.clone(), self.events(group));
-            let mut feeds = self.feeds.lock();
-            let feed = feeds.entry(group).or_insert_with(start);
-            if !feed.follow(Arc::clone(&showtime)) {
-                let feed = start();
-                feed.follow(Arc::clone(&showtime));
-                feeds.insert(group, feed);
-            }
-        }
-        showtime.seats_ready(self.config.read_patience).await?;
-        Ok(showtime)
-    }
-
-    /// Call this when this gateway has made a hold.
-    pub(crate) fn hold_made(&self, hold: HoldId, user: UserId, showtime: &Showtime) {
-        self.holders.put(hold, Holder { showtime: showtime.id(), user });
-        showtime.answered(Fact::Held(hold));
-    }
-
-    /// Who has or had a hold, if this gateway knows it.
-    pub(crate) fn holder(&self, hold: HoldId) -> Option<Holder> {
-        self.holders.get(hold)
-    }
-
-    /// Call this when this gateway has released a hold.
-    pub(crate) fn hold_released(&self, hold: HoldId) {
-        let showtime = self.holder(hold).and_then(|holder| self.showtimes.lock().get(&holder.showtime).cloned());
-        if let Some(showtime) = showtime {
-            showtime.answered(Fact::Released(hold));
-        }
-    }
-
-    /// How many shard groups there are.
-    pub(crate) async fn group_count(&self) -> Result<u32, Problem> {
-        let last = |answer| match answer {
-            DirectoryAnswer::Groups(groups) => groups.iter().map(|record| record.group.0).max(),
-            _ => None,
-        };
-        let found = self.backend.find_in_directory(&DirectoryQuery::Groups, last).await?;
-        Ok(found.map_or(0, |(last, _)| last))
-    }
-
-    /// Refuses a group that does not exist, since no node could answer for it.
-    pub(crate) async fn check_group(&self, group: GroupId, absent: fn() -> Problem) -> Result<(), Problem> {
-        if group == GroupId::DIRECTORY {
-            return Err(absent());
-        }
-        let known = *self.groups.lock();
-        let (mut count, age) = known.map_or((0, Duration::MAX), |(count, at)| (count, at.elapsed()));
-        if group.0 > count && age > GROUPS_AGE_MIN {
-            let enough = |answer| match answer {
-                DirectoryAnswer::Groups(groups) => {
-                    groups.iter().map(|record| record.group.0).max().filter(|last| *last >= group.0)
-                }
-                _ => None,
-            };
-            let found = self.backend.find_in_directory(&DirectoryQuery::Groups, enough).await?;
-            count = found.map_or(count, |(last, _)| last);
-            *self.groups.lock() = Some((count, Instant::now()));
-        }
-        if group.0 > count { Err(absent()) } else { Ok(()) }
-    }
-
-    /// Call this when a ticket was changed through this gateway.
-    pub(crate) fn ticket_changed(&self, ticket: TicketId, index: u64) {
-        let mut positions = self.positions.lock();
-        let index = positions.get(&ticket).map_or(index, |&known| known.max(index));
-        positions.put(ticket, index);
-    }
-
-    /// The log index of the last change of a ticket made through this gateway, 0 if there was none.
-    pub(crate) fn ticket_position(&self, ticket: TicketId) -> u64 {
-        self.positions.lock().get(&ticket).copied().unwrap_or(0)
-    }
-
-    /// Updates the metrics of this cache.
-    pub(crate) fn measure(&self) {
-        let age = self.feeds.lock().values().map(Feed::age).max().unwrap_or_default();
-        self.metrics.mirror(age, self.showtimes.lock().len());
-    }
-}
+pub(crate) use playbill::{OnTheBill, Playbill, read_event};
+pub(crate) use rooms::StatusEvent;
+pub(crate) use seats::Rendered;
+pub(crate) use showtime::{Showtime, Status};

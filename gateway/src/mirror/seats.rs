@@ -2,17 +2,15 @@
 
 mod compact;
 
-use crate::body::{Media, SharedBody};
-use crate::layout::Layout;
-use crate::since::{Since, history_name};
-use crate::wire::{Hex, SeatStates};
-pub(crate) use compact::CompactSeats;
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use super::layout::Layout;
+use crate::ground::shared_body::SharedBody;
+use std::collections::{BTreeSet, VecDeque};
 use std::fmt::Write;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
-use utoipa::ToSchema;
+use vestibule_api::media::Media;
+use vestibule_api::since::{Since, history_name};
 use vestibule_engine::{
     AreaCounts, Event, EventRecord, OrderId, Places, SeatId, SeatState, SeatsView, Sequence, ShowtimeId,
 };
@@ -53,27 +51,6 @@ pub(crate) struct Seats {
     compact: Option<Written>,
     /// The history and sequence of the last message in the live stream.
     live: (u64, Sequence),
-}
-
-/// The seats of a showtime by their names. Written by hand, since a house is large and changes often: this is its schema.
-#[derive(ToSchema)]
-#[schema(rename_all = "camelCase")]
-#[expect(dead_code, reason = "it only describes what is written")]
-pub(crate) struct SeatsBody {
-    showtime_id: String,
-    /// Names the history that `sequence` counts in.
-    #[schema(value_type = Hex)]
-    history: String,
-    /// The last event that this includes.
-    sequence: u64,
-    /// The event since which only changes are told. `null`: everything is.
-    since: Option<u64>,
-    counts: compact::Counts,
-    /// By name. With `since`, only those that changed.
-    #[schema(value_type = BTreeMap<String, SeatStates>)]
-    states: BTreeMap<String, SeatState>,
-    /// By name. With `since`, only those that changed.
-    areas: BTreeMap<String, compact::Area>,
 }
 
 /// A rendered body, and the state that it shows.

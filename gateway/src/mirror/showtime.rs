@@ -1,23 +1,24 @@
 //! One showtime in the cache: what never changes, its seats from the feed, its public status.
 
 use super::events::GroupEvents;
+use super::layout::Layout;
 use super::own_writes::{AWAIT_MAX, Fact, OwnWrites};
+use super::rooms::Rooms;
 use super::seats::{Rendered, Seats};
-use crate::backend::Backend;
-use crate::body::{Media, SharedBody};
-use crate::config::GatewayConfig;
-use crate::error::Problem;
-use crate::flights::Flights;
-use crate::layout::Layout;
-use crate::live::Rooms;
-use crate::since::Since;
-use crate::wire::StatusBody;
+use crate::ground::config::GatewayConfig;
+use crate::ground::fault::{Fault, no_such_showtime};
+use crate::ground::flights::Flights;
+use crate::ground::shared_body::SharedBody;
 use parking_lot::Mutex;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{Notify, watch};
 use tokio::time::Instant;
-use vestibule_cluster::{Consistency, Position};
+use vestibule_api::bodies::line::StatusBody;
+use vestibule_api::bodies::seating::Seating;
+use vestibule_api::media::Media;
+use vestibule_api::since::Since;
+use vestibule_cluster::{ClusterCalls, Consistency, Position};
 use vestibule_engine::{
     EventId, EventRecord, GroupId, Money, OrganisationId, SeatsView, Sequence, ShardAnswer, ShardQuery, ShowtimeId,
     ShowtimeRecord, ShowtimeView, Timestamp, VenueId,
@@ -62,7 +63,7 @@ pub(crate) struct Showtime {
     pub(crate) layout: Arc<Layout>,
     /// The clients of the live streams.
     pub(crate) rooms: Rooms,
-    backend: Backend,
+    cluster: ClusterCalls,
     config: Arc<GatewayConfig>,
     events: Arc<GroupEvents>,
     seats: Mutex<Followed>,
@@ -116,7 +117,7 @@ impl Showtime {
     pub(crate) fn new(
         info: ShowtimeInfo,
         layout: Arc<Layout>,
-        backend: Backend,
+        cluster: ClusterCalls,
         config: Arc<GatewayConfig>,
         events: Arc<GroupEvents>,
     ) -> Arc<Self> {
@@ -124,7 +125,7 @@ impl Showtime {
             info,
             layout,
             rooms: Rooms::new(),
-            backend,
+            cluster,
             config,
             events,
             seats: Mutex::default(),
@@ -144,9 +145,14 @@ impl Showtime {
         self.info.showtime.group()
     }
 
+    /// What gives its seats and areas their names and prices.
+    pub(crate) fn seating(&self) -> Seating<'_> {
+        Seating { map: &self.layout.map, index: &self.layout.index, prices: &self.info.prices }
+    }
+
     /// The public status, at most a little older than configured. However many clients ask, only one query is under
     /// way. While the group does not answer, this is the last status, which says its [age](Status::overage).
-    pub(crate) async fn status(self: &Arc<Self>) -> Result<Status, Problem> {
+    pub(crate) async fn status(self: &Arc<Self>) -> Result<Status, Fault> {
         let (age_max, index_min) = (self.config.status_age_max, *self.index_min.lock());
         let known = self.status.lock().clone();
         let fetch = || {
@@ -156,7 +162,7 @@ impl Showtime {
         if let Some(status) = &known {
             let age = status.fetched_at.elapsed();
             let is_current = status.index >= index_min;
-            if is_current && age < age_max || self.backend.is_silent(self.group()) {
+            if is_current && age < age_max || self.cluster.is_silent(self.group()) {
                 return Ok(status.clone());
             }
             if is_current && age < age_max * STALE_FACTOR {
@@ -165,33 +171,33 @@ impl Showtime {
             }
         }
         match (self.fetching.join(index_min, fetch).await, known) {
-            (Err(problem), Some(status)) if problem.status().is_server_error() => Ok(status),
+            (Err(fault), Some(status)) if fault.is_accident() => Ok(status),
             (fetched, _) => fetched,
         }
     }
 
     /// The status as of now.
-    pub(crate) async fn status_now(&self) -> Result<Status, Problem> {
+    pub(crate) async fn status_now(&self) -> Result<Status, Fault> {
         let query = ShardQuery::Showtime(self.id());
-        let asked = self.backend.ask_shard(self.group(), &query, Consistency::Linearizable);
+        let asked = self.cluster.ask_shard(self.group(), &query, Consistency::Linearizable);
         match futures::join!(asked, self.events.history()) {
             (Ok((ShardAnswer::Showtime(Some(view)), position)), history) => self.keep(view, history, position),
             (Ok(_), _) => Err(no_such_showtime()),
-            (Err(problem), _) => Err(problem),
+            (Err(error), _) => Err(error.into()),
         }
     }
 
-    async fn fetch(&self, index: u64) -> Result<Status, Problem> {
+    async fn fetch(&self, index: u64) -> Result<Status, Fault> {
         let query = ShardQuery::Showtime(self.id());
         let pick = |answer| if let ShardAnswer::Showtime(view) = answer { view } else { None };
-        let found = self.backend.find_in_shard(self.group(), &query, index, pick);
+        let found = self.cluster.find_in_shard(self.group(), &query, index, pick);
         let (found, history) = futures::join!(found, self.events.history());
         let (view, position) = found?.ok_or_else(no_such_showtime)?;
         self.keep(view, history, position)
     }
 
-    fn keep(&self, view: Box<ShowtimeView>, history: u64, position: Position) -> Result<Status, Problem> {
-        let body = serde_json::to_vec(&StatusBody::new(&view, history)).map_err(Problem::internal)?;
+    fn keep(&self, view: Box<ShowtimeView>, history: u64, position: Position) -> Result<Status, Fault> {
+        let body = serde_json::to_vec(&StatusBody::new(&view, history)).map_err(Fault::internal)?;
         let (view, body) = (Arc::from(view), SharedBody::new(body));
         let (index, fetched_at) = (position.index, Instant::now());
         let age_max = self.config.status_age_max * STALE_FACTOR + LATE_MIN;
@@ -218,16 +224,16 @@ impl Showtime {
     }
 
     /// Waits until the seats are loaded, but no longer than `patience`, and not for a group that does not answer.
-    pub(crate) async fn seats_ready(&self, patience: Duration) -> Result<(), Problem> {
+    pub(crate) async fn seats_ready(&self, patience: Duration) -> Result<(), Fault> {
         let mut ready = self.ready.subscribe();
         let is_ready = tokio::select! {
             biased;
             ready = ready.wait_for(|ready| *ready) => ready.is_ok(),
-            () = self.backend.falls_silent(self.group()) => false,
+            () = self.cluster.falls_silent(self.group()) => false,
             () = tokio::time::sleep(patience) => false,
         };
-        let problem = || Problem::unavailable("unavailable", "the seats of this showtime are not loaded yet");
-        if is_ready { Ok(()) } else { Err(problem()) }
+        let fault = || Fault::Unavailable("the seats of this showtime are not loaded yet".to_owned());
+        if is_ready { Ok(()) } else { Err(fault()) }
     }
 
     /// This gateway has confirmed a change to a client: whoever asks it for the seats from now on must see it.
@@ -377,8 +383,4 @@ impl Showtime {
     pub(super) fn position(&self) -> Option<(u64, Sequence)> {
         self.seats.lock().seats.as_ref().map(|seats| (seats.history(), seats.sequence()))
     }
-}
-
-pub(crate) fn no_such_showtime() -> Problem {
-    Problem::not_found("no_such_showtime", "there is no such showtime")
 }

@@ -1,12 +1,11 @@
 //! The HTTP calls for those who write programs: the document that programs read, as a page.
 
-use super::html;
-use crate::app::App;
-use crate::body::{SharedBody, takes_gzip};
-use crate::error::Problem;
-use crate::routes::openapi::problems::{COMMON, GENERAL, meaning};
-use crate::routes::openapi::schemas::{description, is_nullable, name_of};
-use crate::routes::openapi::{RULES, document};
+use super::html::html;
+use crate::desk::Desk;
+use crate::ground::shared_body::SharedBody;
+use crate::http::negotiation::takes_gzip;
+use crate::http::problem::Problem;
+use crate::routes::DOCUMENT;
 use axum::extract::State;
 use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
@@ -17,21 +16,23 @@ use utoipa::openapi::schema::{
     AdditionalProperties, ArrayItems, KnownFormat, Object, Schema, SchemaFormat, SchemaType, Type,
 };
 use utoipa::openapi::{Content, OpenApi, RefOr, Required};
+use vestibule_api::Code;
+use vestibule_api::openapi::{COMMON, GENERAL, RULES, description, is_nullable, name_of};
 use vestibule_web::views::{ApiAnswer, ApiCall, ApiGroup, ApiMember, ApiPage, ApiProblem, ApiRule};
 use vestibule_web::{Frame, Language, View};
 
 /// The page is the same for everybody.
 static PAGE: LazyLock<Result<SharedBody, String>> = LazyLock::new(|| {
     let frame = Frame::new(Language::English, "/api/docs", "");
-    vestibule_web::render(&View::Api(page(document())), &frame).map(SharedBody::new).map_err(|error| error.to_string())
+    vestibule_web::render(&View::Api(page(&DOCUMENT)), &frame).map(SharedBody::new).map_err(|error| error.to_string())
 });
 
 /// `GET /api/docs`
-pub(super) async fn show_calls(State(app): State<Arc<App>>, headers: HeaderMap) -> Result<Response, Problem> {
-    let page = app.heavy.run(|| PAGE.as_ref()).await?.map_err(Problem::internal)?;
-    let gzip = page.gzip_for(takes_gzip(&headers), &app.heavy).await?;
+pub(super) async fn show_calls(State(desk): State<Arc<Desk>>, headers: HeaderMap) -> Result<Response, Problem> {
+    let page = desk.heavy.run(|| PAGE.as_ref()).await?.map_err(Problem::internal)?;
+    let gzip = page.gzip_for(takes_gzip(&headers), &desk.heavy).await?;
     let is_gzip = gzip.is_some();
-    let mut response = html(StatusCode::OK, gzip.unwrap_or_else(|| page.plain().clone()), app.site().is_https());
+    let mut response = html(StatusCode::OK, gzip.unwrap_or_else(|| page.plain().clone()), desk.site().is_https());
     if is_gzip {
         response.headers_mut().insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
     }
@@ -58,13 +59,12 @@ fn page(document: &OpenApi) -> ApiPage {
         version: document.info.version.clone(),
         rules: RULES.iter().map(|&(name, about)| ApiRule { name: name.to_owned(), about: about.to_owned() }).collect(),
         groups: document.tags.iter().flatten().map(group).collect(),
-        general: COMMON.iter().chain(GENERAL).filter_map(|code| problem(code)).collect(),
+        general: COMMON.iter().chain(GENERAL).copied().map(problem).collect(),
     }
 }
 
-fn problem(code: &str) -> Option<ApiProblem> {
-    let (status, about) = meaning(code)?;
-    Some(ApiProblem { status, code: code.to_owned(), about: about.to_owned() })
+fn problem(code: Code) -> ApiProblem {
+    ApiProblem { status: code.status(), code: code.to_string(), about: code.meaning().to_owned() }
 }
 
 fn call(document: &OpenApi, path: &str, method: &str, operation: &Operation) -> ApiCall {
@@ -77,8 +77,12 @@ fn call(document: &OpenApi, path: &str, method: &str, operation: &Operation) -> 
         match codes {
             Some(_) if status == "default" => {}
             Some(codes) => {
-                let own = codes.iter().filter_map(Value::as_str).filter(|code| !COMMON.contains(code));
-                problems.extend(own.filter_map(problem));
+                let own = codes
+                    .iter()
+                    .filter_map(Value::as_str)
+                    .filter_map(Code::named)
+                    .filter(|code| !COMMON.contains(code));
+                problems.extend(own.map(problem));
             }
             None => {
                 let of_json = response.content.get("application/json");

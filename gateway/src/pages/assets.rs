@@ -1,8 +1,8 @@
 //! Style sheet, scripts and pictures of the pages, built into this program.
 
-use crate::app::App;
-use crate::body::SharedBody;
-use crate::error::Problem;
+use crate::desk::Desk;
+use crate::ground::shared_body::SharedBody;
+use crate::http::problem::Problem;
 use axum::extract::{Path, State};
 use axum::response::Response;
 use bytes::Bytes;
@@ -10,6 +10,7 @@ use http::{HeaderMap, HeaderValue, header};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
+use vestibule_api::Code;
 
 /// All files by path, so that each is compressed only once.
 static FILES: LazyLock<BTreeMap<Cow<'static, str>, (SharedBody, &'static str)>> = LazyLock::new(|| {
@@ -24,15 +25,15 @@ static FILES: LazyLock<BTreeMap<Cow<'static, str>, (SharedBody, &'static str)>> 
 /// gateways are upgraded one after the other, pages may ask for files of another hash: they get the files of this
 /// gateway, but must not cache them.
 pub(super) async fn show(
-    State(app): State<Arc<App>>,
+    State(desk): State<Arc<Desk>>,
     Path((hash, path)): Path<(String, String)>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let file = FILES.get(path.as_str()).ok_or_else(|| Problem::not_found("not_found", "there is no such file"))?;
+    let file = FILES.get(path.as_str()).ok_or_else(|| Problem::new(Code::NotFound, "there is no such file"))?;
     let (body, content_type) = file;
     let is_todays = vestibule_web::assets_url().rsplit('/').next() == Some(&hash);
     let cache = if is_todays { "public, max-age=31536000, immutable" } else { "no-cache" };
-    let mut response = body.answer_as(&headers, &app.heavy, content_type, cache).await?;
+    let mut response = body.answer_as(&headers, &desk.heavy, content_type, cache).await?;
     response.headers_mut().insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
     Ok(response)
 }

@@ -1,18 +1,16 @@
 //! The list of events, and the page of one event with its showtimes.
 
-use super::showtime::{as_of, is_sold_out, left};
+use super::scene::{as_of, is_sold_out, left};
 use super::values::{moment, money, show};
 use super::visit::{FrameSettings, Visit};
-use crate::app::App;
-use crate::desk::OnTheBill;
-use crate::error::Problem;
-use crate::extract::{Id, Query};
-use crate::mirror::Status;
-use crate::mirror::{Calendar, EventsFound};
-use crate::wire::{day_begins, day_ends};
-use crate::zones;
+use crate::desk::Desk;
+use crate::ground::zones;
+use crate::http::extract::{Id, Query};
+use crate::http::problem::Problem;
+use crate::mirror::{Calendar, EventsFound, OnTheBill, Status};
 use axum::response::Response;
 use http::StatusCode;
+use vestibule_api::time::{day_begins, day_ends};
 use vestibule_engine::{EventFilter, EventId, QueueState, ShowtimeRecord, Timestamp};
 use vestibule_web::View;
 use vestibule_web::views::{Card, EventPage, Filters, Home, Money, ShowtimeRow, ShowtimeState};
@@ -24,7 +22,7 @@ const SHOWTIMES_MAX: usize = 100;
 
 /// `GET /`
 pub(super) async fn home(visit: Visit, query: Query) -> Result<Response, Problem> {
-    let app = visit.app.clone();
+    let desk = visit.desk.clone();
     let typed = |name: &str| query.text(name).unwrap_or_default().trim().to_owned();
     let filters = Filters {
         q: typed("q"),
@@ -45,12 +43,12 @@ pub(super) async fn home(visit: Visit, query: Query) -> Result<Response, Problem
         after: query.parsed("cursor").ok().flatten(),
         limit: PAGE_LEN,
     };
-    let now = app.clock.now();
+    let now = desk.clock.now();
     let calendar = Calendar::new([Some(&filters.from), Some(&filters.to)], Some(now));
-    let EventsFound { events, next, .. } = app.see_programme(filter, calendar).await?;
+    let EventsFound { events, next, .. } = desk.see_programme(filter, calendar).await?;
     let mut cards = Vec::with_capacity(events.len());
     for event in events {
-        if let Ok(bill) = app.on_the_bill(event.event).await {
+        if let Ok(bill) = desk.on_the_bill(event.event).await {
             cards.push(card(&bill, now, calendar));
         }
     }
@@ -70,7 +68,7 @@ pub(super) async fn home(visit: Visit, query: Query) -> Result<Response, Problem
 fn next_page(path: &str, next: EventId) -> String {
     let query = path.split_once('?').map_or("", |(_, query)| query);
     let mut pairs = form_urlencoded::Serializer::new(String::new());
-    pairs.extend_pairs(super::language::pairs(query).filter(|(name, _)| name != "cursor"));
+    pairs.extend_pairs(crate::http::language::pairs(query).filter(|(name, _)| name != "cursor"));
     format!("/?{}", pairs.append_pair("cursor", &next.to_string()).finish())
 }
 
@@ -105,17 +103,17 @@ fn price_span(prices: &[vestibule_engine::Money]) -> Option<(Money, Money)> {
 
 /// `GET /events/{event}`
 pub(super) async fn event(Id(id): Id<EventId>, mut visit: Visit) -> Result<Response, Problem> {
-    let app = visit.app.clone();
-    let bill = app.on_the_bill(id).await?;
-    let now = app.clock.now();
+    let desk = visit.desk.clone();
+    let bill = desk.on_the_bill(id).await?;
+    let now = desk.clock.now();
     let (mut showtimes, mut notice) = (Vec::new(), None);
     // Past showtimes come last.
     let (later, earlier): (Vec<_>, Vec<_>) = bill.on_offer().partition(|showtime| showtime.starts_at > now);
     for record in later.into_iter().chain(earlier).take(SHOWTIMES_MAX) {
-        let Some((row, status)) = row(&app, &bill, record).await else { continue };
+        let Some((row, status)) = row(&desk, &bill, record).await else { continue };
         if let Some(status) = &status
-            && let Ok(showtime) = app.mirror.showtime(record.showtime).await
-            && app.is_only_accessible_left(&showtime, status).await
+            && let Ok(showtime) = desk.mirror.showtime(record.showtime).await
+            && desk.is_only_accessible_left(&showtime, status).await
         {
             visit.details.only_accessible.push(record.showtime.to_string());
         }
@@ -136,8 +134,8 @@ pub(super) async fn event(Id(id): Id<EventId>, mut visit: Visit) -> Result<Respo
 }
 
 /// A showtime in the list of its event, and the status that it shows. Without one, the state of the sale is left out.
-async fn row(app: &App, bill: &OnTheBill, record: &ShowtimeRecord) -> Option<(ShowtimeRow, Option<Status>)> {
-    let showtime = app.mirror.showtime(record.showtime).await.ok()?;
+async fn row(desk: &Desk, bill: &OnTheBill, record: &ShowtimeRecord) -> Option<(ShowtimeRow, Option<Status>)> {
+    let showtime = desk.mirror.showtime(record.showtime).await.ok()?;
     let status = showtime.status().await.ok();
     let opens_at = record.sale.opens_at.map(|at| moment(at, bill.zone(record.venue)));
     let state = match &status {

@@ -5,13 +5,14 @@ use super::form::Form;
 use super::values::moment;
 use super::visit::{FrameSettings, Visit};
 use crate::desk::ClusterOverview;
-use crate::error::Problem;
-use crate::extract::Query;
-use crate::wire::{ClusterBody, GroupBody, NodeBody, ReportBody};
+use crate::http::extract::Query;
+use crate::http::overview::cluster_body;
+use crate::http::problem::Problem;
 use axum::response::Response;
 use http::StatusCode;
 use serde_json::Value;
 use std::collections::BTreeSet;
+use vestibule_api::bodies::cluster::{ClusterBody, GroupBody, NodeBody, ReportBody};
 use vestibule_cluster::admin::{Overview, Trouble as Fault};
 use vestibule_cluster::tls::Standing;
 use vestibule_engine::GroupId;
@@ -50,9 +51,9 @@ async fn draw(
     change: impl FnOnce(Cluster) -> Cluster,
     status: StatusCode,
 ) -> Result<Response, Problem> {
-    let app = visit.app.clone();
-    let seen = app.see_cluster().await?;
-    let cluster = change(cluster(&seen, app.may_change_cluster()));
+    let desk = visit.desk.clone();
+    let seen = desk.see_cluster().await?;
+    let cluster = change(cluster(&seen, desk.may_change_cluster()));
     visit.path = PATH.to_owned();
     // A question or an error message stays until it is answered or read.
     let is_plain = cluster.to_remove.is_none() && cluster.refused.is_none();
@@ -62,11 +63,11 @@ async fn draw(
 
 /// `POST /cluster`
 pub(crate) async fn change(visit: Visit, form: Form) -> Result<Response, Problem> {
-    let app = visit.app.clone();
+    let desk = visit.desk.clone();
     if !form.text("rebalance").is_empty() {
-        return match app.rebalance().await {
+        return match desk.rebalance().await {
             Ok(_) => visit.go_on(&format!("{PATH}?did=rebalance"), None, None),
-            Err(problem) => refuse(visit, None, problem).await,
+            Err(fault) => refuse(visit, None, fault.into()).await,
         };
     }
     let given = NodeOrder::ALL.into_iter().find_map(|order| Some((order, form.parsed(order.as_str())?)));
@@ -74,15 +75,15 @@ pub(crate) async fn change(visit: Visit, form: Form) -> Result<Response, Problem
     let (order, node): (NodeOrder, u64) = given.ok_or_else(missing)?;
     let force = form.text("force") == "true";
     let changed = match order {
-        NodeOrder::Drain => app.drain_node(node, force).await,
-        NodeOrder::Activate => app.activate_node(node).await,
-        NodeOrder::Remove => app.remove_node(node, force).await,
+        NodeOrder::Drain => desk.drain_node(node, force).await,
+        NodeOrder::Activate => desk.activate_node(node).await,
+        NodeOrder::Remove => desk.remove_node(node, force).await,
     };
     match changed {
         // An undone change is not offered for undoing again.
         Ok(_) if !form.text("undo").is_empty() => visit.go_on(PATH, None, None),
         Ok(_) => visit.go_on(&format!("{PATH}?did={}&node={node}", order.as_str()), None, None),
-        Err(problem) => refuse(visit, Some((order, node)), problem).await,
+        Err(fault) => refuse(visit, Some((order, node)), fault.into()).await,
     }
 }
 
@@ -96,7 +97,7 @@ async fn refuse(visit: Visit, given: Option<(NodeOrder, u64)>, problem: Problem)
 
 fn cluster(seen: &ClusterOverview, may_change: bool) -> Cluster {
     let overview = &seen.overview;
-    let body = ClusterBody::new(seen, may_change);
+    let body = cluster_body(seen, may_change);
     let reports = || body.nodes.iter().filter_map(|node| node.report.as_ref());
     let clocks = || reports().map(|report| report.clock_ahead_ms);
     let is_moving = |fault| match fault {

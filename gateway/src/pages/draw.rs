@@ -1,32 +1,33 @@
 //! How the line of a showtime is drawn.
 
-use super::showtime::bill_of;
+use super::scene::bill_of;
 use super::values::{moment, show};
 use super::visit::{FrameSettings, Visit};
-use crate::desk::PublicDraw;
 use crate::drand::Chain;
-use crate::error::Problem;
-use crate::extract::Id;
-use crate::hex::hex;
+use crate::http::extract::Id;
+use crate::http::problem::Problem;
 use crate::mirror::Showtime;
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
+use vestibule_api::Code;
+use vestibule_api::bodies::draw::PublicDraw;
+use vestibule_api::hex::hex;
 use vestibule_engine::{Method, ShowtimeId, TicketId, TicketView};
 use vestibule_web::View;
 use vestibule_web::views::{DrawPage, DrawState, Entrants, MovedDraw, MyNumber, Randomness};
 
 /// `GET /showtimes/{id}/draw`
 pub(super) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Result<Response, Problem> {
-    let app = visit.app.clone();
-    let showtime = app.mirror.showtime(id).await?;
+    let desk = visit.desk.clone();
+    let showtime = desk.mirror.showtime(id).await?;
     let is_drawn = showtime.status().await?.view.method() == Method::Draw;
-    let draw = app.see_draw(&showtime).await?;
+    let draw = desk.see_draw(&showtime).await?;
     if !is_drawn && draw.lots_until.is_none() {
-        return Err(Problem::not_found("no_draw", "this line is not drawn"));
+        return Err(Problem::new(Code::NoDraw, "this line is not drawn"));
     }
     let ticket = ticket_of(&visit, &showtime).await?;
-    let bill = bill_of(&app, &showtime).await;
+    let bill = bill_of(&desk, &showtime).await;
     let show = show(&showtime, bill.as_deref());
     let zone = show.starts_at.zone.clone();
     let (details, at) = (&mut visit.details.draw, |at| moment(at, zone.as_deref()));
@@ -52,7 +53,7 @@ pub(super) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Resul
         }),
         show,
     };
-    let settings = FrameSettings { house: Some(showtime.layout.name.clone()), ..FrameSettings::default() };
+    let settings = FrameSettings { heading: Some(showtime.layout.name.clone()), ..FrameSettings::default() };
     visit.page(StatusCode::OK, &View::Draw(view), settings).await
 }
 
@@ -60,7 +61,7 @@ async fn ticket_of(visit: &Visit, showtime: &Arc<Showtime>) -> Result<Option<Tic
     let Some(caller) = visit.caller else { return Ok(None) };
     let status = showtime.status().await?;
     let index_min = visit.index_min(showtime.group());
-    Ok(visit.app.see_standing(caller, showtime, &status, index_min).await?.ticket.clone())
+    Ok(visit.desk.see_standing(caller, showtime, &status, index_min).await?.ticket.clone())
 }
 
 fn state(draw: &PublicDraw) -> DrawState {

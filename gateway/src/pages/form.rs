@@ -2,17 +2,20 @@
 
 use super::upload::parts;
 use super::visit::Visit;
-use crate::app::App;
-use crate::error::Problem;
-use crate::extract::{IdempotencyKey, digest, read_body};
-use crate::session;
-use crate::tokens::{Caller, Grant, Role, TokenFault};
+use crate::desk::Desk;
+use crate::ground::fault::{Fault, TokenFault};
+use crate::ground::idempotency::{IdempotencyKey, digest};
+use crate::http::extract::read_body;
+use crate::http::problem::Problem;
+use crate::http::session;
+use crate::tokens::{Caller, Grant};
 use axum::extract::{FromRequest, Request};
 use bytes::Bytes;
-use http::{StatusCode, header};
+use http::header;
 use std::str::FromStr;
 use std::sync::Arc;
-use vestibule_engine::UserId;
+use vestibule_api::Code;
+use vestibule_engine::{Role, UserId};
 
 /// The longest form, in bytes: a thousand seats with long names fit.
 const LEN_MAX: usize = 256 << 10;
@@ -30,18 +33,18 @@ pub(super) struct Form {
     pub(super) key: IdempotencyKey,
 }
 
-impl FromRequest<Arc<App>> for Form {
+impl FromRequest<Arc<Desk>> for Form {
     type Rejection = Problem;
 
-    async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
+    async fn from_request(request: Request, desk: &Arc<Desk>) -> Result<Self, Problem> {
         let kind = request.headers().get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok()).unwrap_or_default();
         let kind = kind.split(';').next().unwrap_or_default().trim();
         if !kind.eq_ignore_ascii_case("application/x-www-form-urlencoded") {
             let detail = "a form is sent as application/x-www-form-urlencoded";
-            return Err(Problem::new(StatusCode::UNSUPPORTED_MEDIA_TYPE, "not_a_form", detail));
+            return Err(Problem::new(Code::NotAForm, detail));
         }
         let path = request.uri().path().to_owned();
-        let body = read_body(request, app, LEN_MAX).await?;
+        let body = read_body(request, desk, LEN_MAX).await?;
         let fields: Vec<(String, String)> = form_urlencoded::parse(&body).into_owned().take(FIELDS_MAX + 1).collect();
         if fields.len() > FIELDS_MAX {
             return Err(Problem::malformed(format!("a form has {FIELDS_MAX} fields at most")));
@@ -61,14 +64,15 @@ impl Form {
     }
 
     /// Reads a form that may contain a file as long as a seating plan. The caller must have checked who sends it.
-    pub(super) async fn with_file(request: Request, app: &Arc<App>) -> Result<(Self, Bytes), Problem> {
+    pub(super) async fn with_file(request: Request, desk: &Arc<Desk>) -> Result<(Self, Bytes), Problem> {
         let kind = request.headers().get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok()).unwrap_or_default();
         if !kind.to_ascii_lowercase().starts_with("multipart/") {
-            return Ok((Self::from_request(request, app).await?, Bytes::new()));
+            return Ok((Self::from_request(request, desk).await?, Bytes::new()));
         }
         let (kind, path) = (kind.to_owned(), request.uri().path().to_owned());
-        let body = read_body(request, app, app.config.plan_len_max).await?;
-        let parts = parts(&kind, &body).ok_or_else(|| Problem::malformed("this is not a form as browsers send it"))?;
+        let body = read_body(request, desk, desk.config.plan_len_max).await?;
+        let parts =
+            parts(&kind, body).await.ok_or_else(|| Problem::malformed("this is not a form as browsers send it"))?;
         let file = parts.iter().find(|part| part.is_file).map(|part| part.bytes.clone()).unwrap_or_default();
         let fields = parts.into_iter().filter(|part| !part.is_file);
         let fields = fields.map(|part| (part.name, String::from_utf8_lossy(&part.bytes).into_owned())).collect();
@@ -124,13 +128,13 @@ impl Visit {
         if let Some(caller) = self.caller {
             return Ok(caller);
         }
-        if !self.app.config.guests {
-            return Err(TokenFault::Guest.problem());
+        if !self.desk.config.guests {
+            return Err(Fault::from(TokenFault::Guest).into());
         }
         let mut user = [0; 16];
         user.copy_from_slice(&digest(&[b"guest", form.page_key.as_bytes()])[..16]);
         let user = UserId(u128::from_be_bytes(user));
-        let cookie = session::guest_cookie(&self.app, user).await?;
+        let cookie = session::guest_cookie(&self.desk, user).await?;
         self.keep(cookie);
         let grant = Grant::Access { role: Role::Guest, organisation: None };
         let caller = Caller { user, grant, is_guest: true, staff: None, by_cookie: true };

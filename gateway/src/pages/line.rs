@@ -1,19 +1,17 @@
-//! The line of a showtime: its page in every state, and the forms on it.
+//! The line of a showtime: its page in every state.
 
-use super::form::Form;
-use super::showtime::{Refused, Scene, again, left, path_of};
+use super::scene::{Scene, left, path_of};
 use super::values::{moment, price_groups, secs_until};
-use super::visit::{Confirmation, FrameSettings, Visit, patiently};
-use crate::app::App;
-use crate::error::Problem;
-use crate::extract::{Id, Query};
+use super::visit::{FrameSettings, Visit};
+use crate::desk::Desk;
+use crate::http::problem::Problem;
 use crate::mirror::Showtime;
 use crate::tokens::Caller;
-use crate::wire::poll_after_secs;
 use axum::response::Response;
 use http::StatusCode;
+use vestibule_api::pace::poll_after_secs;
 use vestibule_engine::{
-    Method, Millis, QueueState, ShowtimeId, ShowtimeState, ShowtimeView, TicketId, TicketState, TicketView, Timestamp,
+    Method, Millis, QueueState, ShowtimeState, ShowtimeView, TicketId, TicketState, TicketView, Timestamp,
 };
 use vestibule_web::View;
 use vestibule_web::views::{LineDetails, Lots, Message, OtherShowtime, Place, PlaceLink, Show, Stand, StandInLine};
@@ -25,53 +23,9 @@ const REOPENS_WITHIN: Millis = Millis(60 * 60_000);
 /// How many other showtimes are suggested when this one is sold out.
 const OTHERS_MAX: usize = 5;
 
-/// `POST /showtimes/{id}/join`
-pub(super) async fn join(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
-    let caller = visit.sender(&form).await?;
-    let app = visit.app.clone();
-    match patiently(|| app.join_queue(caller, id, &form.key)).await {
-        Ok(done) => visit.go_on(&path_of(id), Some((id.group(), done.index)), None),
-        // Without a line, the visitor goes straight to the seats.
-        Err(problem) if problem.code() == "no_line" => visit.go_on(&path_of(id), None, None),
-        Err(problem) => again(id, visit, &Query::default(), Refused { problem, form: &form }).await,
-    }
-}
-
-/// `POST /showtimes/{id}/claim`
-pub(super) async fn claim(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, caller, ticket) = (visit.app.clone(), visit.known()?, ticket_of(id, &form)?);
-    match patiently(|| app.claim_admission(caller, ticket, &form.key)).await {
-        Ok(done) => visit.go_on(&path_of(id), Some((id.group(), done.index)), None),
-        Err(problem) => again(id, visit, &Query::default(), Refused { problem, form: &form }).await,
-    }
-}
-
-/// `POST /showtimes/{id}/leave`
-pub(super) async fn leave(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, caller, ticket) = (visit.app.clone(), visit.known()?, ticket_of(id, &form)?);
-    match patiently(|| app.leave_queue(caller, ticket, &form.key)).await {
-        Ok(done) => visit.go_on(&path_of(id), Some((id.group(), done.index)), Some(Confirmation::Left)),
-        Err(problem) => again(id, visit, &Query::default(), Refused { problem, form: &form }).await,
-    }
-}
-
-/// `POST /showtimes/{id}/stay`: more time to choose seats.
-pub(super) async fn stay(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, caller, ticket) = (visit.app.clone(), visit.known()?, ticket_of(id, &form)?);
-    match patiently(|| app.extend_session(caller, ticket, &form.key)).await {
-        Ok(done) => visit.go_on(&path_of(id), Some((id.group(), done.index)), Some(Confirmation::Staying)),
-        Err(problem) => again(id, visit, &Query::default(), Refused { problem, form: &form }).await,
-    }
-}
-
-fn ticket_of(showtime: ShowtimeId, form: &Form) -> Result<TicketId, Problem> {
-    let ticket = form.parsed::<TicketId>("ticket").filter(|ticket| ticket.showtime == showtime);
-    ticket.ok_or_else(crate::desk::no_such_ticket)
-}
-
 /// The page of the line, and after how many seconds it reloads.
 pub(super) async fn view(
-    app: &App,
+    desk: &Desk,
     scene: &Scene,
     caller: Option<Caller>,
 ) -> Result<(StandInLine, Option<u32>), Problem> {
@@ -86,24 +40,27 @@ pub(super) async fn view(
         // Whoever was called may come in, and get what comes back.
         (Some(ticket), _) if ticket.state == TicketState::Called => in_line(scene, ticket),
         (ticket, QueueState::Open | QueueState::Paused) if scene.is_sold_out() => {
-            (sold_out(status, ticket.as_ref(), others(app, scene).await), Some(IDLE_SECS))
+            (sold_out(status, ticket.as_ref(), others(desk, scene).await), Some(IDLE_SECS))
         }
         (Some(ticket), _) if is_in_line(ticket) => in_line(scene, ticket),
         (Some(ticket), _) if ticket.state == TicketState::Expired => {
             let id = TicketId { showtime: ticket.showtime, number: ticket.number };
             let waiting = status.joined.saturating_sub(status.cursor);
-            let waiting = (!app.backend.keeps_place(id).await?).then_some(waiting);
+            let waiting = (!desk.keeps_place(id).await?).then_some(waiting);
             (Stand::Missed { rejoin: true, waiting, left: Some(left(status)) }, None)
         }
         _ => outside(scene),
     };
     let link = match (caller, ticket) {
-        (Some(caller), Some(ticket)) => app.place_token(caller, ticket, &scene.showtime).await.ok(),
+        (Some(caller), Some(ticket)) => match desk.share_place(caller, ticket, &scene.showtime) {
+            Ok(grant) => desk.tokens.place(grant).await.ok(),
+            Err(_) => None,
+        },
         _ => None,
     };
     let link = link.map(|(token, _)| {
         let path = format!("/place/{token}");
-        PlaceLink { url: app.site().url(&path), picture: Some(format!("{path}/code.svg")) }
+        PlaceLink { url: desk.site().url(&path), picture: Some(format!("{path}/code.svg")) }
     });
     let view = StandInLine {
         show: scene.show.clone(),
@@ -294,16 +251,16 @@ fn clamped(secs: u64, max: u32) -> u32 {
 }
 
 /// Other showtimes of the event that have free seats, the next one first.
-async fn others(app: &App, scene: &Scene) -> Vec<OtherShowtime> {
+async fn others(desk: &Desk, scene: &Scene) -> Vec<OtherShowtime> {
     let mut others = Vec::new();
     let showtimes = scene.bill.iter().flat_map(|bill| &bill.showtimes);
     let later = showtimes.filter(|other| other.showtime != scene.showtime.id() && other.starts_at > scene.now);
     for other in later.take(2 * OTHERS_MAX) {
-        let Ok(showtime) = app.mirror.showtime(other.showtime).await else { continue };
+        let Ok(showtime) = desk.mirror.showtime(other.showtime).await else { continue };
         let Ok(status) = showtime.status().await else { continue };
         let left = left(&status.view);
         let sells = status.view.state != QueueState::Closed && status.overage().is_none();
-        if left > 0 && sells && others.len() < OTHERS_MAX && !app.is_only_accessible_left(&showtime, &status).await {
+        if left > 0 && sells && others.len() < OTHERS_MAX && !desk.is_only_accessible_left(&showtime, &status).await {
             let starts_at = moment(other.starts_at, scene.bill.as_ref().and_then(|bill| bill.zone(other.venue)));
             others.push(OtherShowtime { showtime: other.showtime.to_string(), starts_at, left });
         }
@@ -314,7 +271,7 @@ async fn others(app: &App, scene: &Scene) -> Vec<OtherShowtime> {
 /// The page while the group does not answer: it says that the place is safe, and shows the last known one.
 pub(super) async fn lost(visit: Visit, showtime: &Showtime, show: Show) -> Result<Response, Problem> {
     let retry_after = visit.retry_secs();
-    let last = visit.caller.and_then(|caller| visit.app.last_standing(caller, showtime.id()));
+    let last = visit.caller.and_then(|caller| visit.desk.last_standing(caller, showtime.id()));
     let last = last.and_then(|(standing, at)| {
         let ticket = standing.ticket.as_ref()?;
         let (place, ahead) = (ticket.place?, ticket.ahead?);
@@ -331,7 +288,7 @@ pub(super) async fn lost(visit: Visit, showtime: &Showtime, show: Show) -> Resul
         ticket: None,
     };
     let settings = FrameSettings {
-        house: Some(showtime.layout.name.clone()),
+        heading: Some(showtime.layout.name.clone()),
         renew_after: Some(retry_after),
         ..FrameSettings::default()
     };

@@ -5,23 +5,28 @@
 //! shows its page again, with the entered values and the reason. Browsers may reopen the address of a form by GET: that
 //! redirects to the form's page. No GET changes anything.
 //!
-//! `visit`: who sends the request. `form`: the fields of a form, `upload`: with a file. `showtime`: chooses the page of
-//! a showtime for a visitor; `line`, `seats`, `orders`: those pages and their forms. `draw`: how the line was drawn.
+//! `visit`: who sends the request. `form`: the fields of a form, `upload`: with a file. `scene`: what the pages of a showtime
+//! are made from; `line`, `seats`, `checkout`: those pages; `showtime`: chooses one for a visitor; `line_forms`, `hold_forms`,
+//! `orders`: what is sent from them. `draw`: how the line was drawn.
 //! `place`: a place opened on another device. `problem`: error pages. `organiser`: pages for the staff of a house.
 //! `cluster`: the page for operators. `api`: the JSON calls, for programmers.
 
 mod api;
 mod assets;
 mod catalogue;
+mod checkout;
 mod cluster;
 mod draw;
 mod form;
-mod language;
+mod hold_forms;
+mod html;
 mod line;
+mod line_forms;
 mod orders;
 mod organiser;
 mod place;
 pub(crate) mod problem;
+mod scene;
 mod seats;
 mod showtime;
 mod tickets;
@@ -29,12 +34,10 @@ mod upload;
 mod values;
 mod visit;
 
-use crate::routes::rights::table;
-use axum::Extension;
-use axum::body::Body;
+use crate::http::table::table;
 use axum::response::{IntoResponse, Redirect, Response};
-use http::{HeaderMap, HeaderValue, Method, StatusCode, Uri, header};
-pub(crate) use language::ReaderLanguage;
+pub(crate) use html::Page;
+use http::{HeaderMap, Method, Uri};
 
 table! {
     /// The pages and their forms.
@@ -43,19 +46,19 @@ table! {
     GET "/events/{event}" Anybody => catalogue::event;
     GET "/showtimes/{showtime}" Anybody => showtime::show;
     GET "/showtimes/{showtime}/draw" Anybody => draw::show_draw;
-    POST "/showtimes/{showtime}/join" Owner => line::join;
-    POST "/showtimes/{showtime}/claim" Owner => line::claim;
-    POST "/showtimes/{showtime}/leave" Owner => line::leave;
-    POST "/showtimes/{showtime}/stay" Owner => line::stay;
-    POST "/showtimes/{showtime}/hold" Owner => seats::hold;
-    POST "/holds/{hold}/change" Owner => seats::change;
-    GET "/holds/{hold}/change" Owner => seats::back;
-    POST "/holds/{hold}/extend" Owner => seats::extend;
-    GET "/holds/{hold}/extend" Owner => seats::back;
-    POST "/holds/{hold}/release" Owner => seats::release;
-    GET "/holds/{hold}/release" Owner => seats::back;
+    POST "/showtimes/{showtime}/join" Owner => line_forms::join;
+    POST "/showtimes/{showtime}/claim" Owner => line_forms::claim;
+    POST "/showtimes/{showtime}/leave" Owner => line_forms::leave;
+    POST "/showtimes/{showtime}/stay" Owner => line_forms::stay;
+    POST "/showtimes/{showtime}/hold" Owner => hold_forms::hold;
+    POST "/holds/{hold}/change" Owner => hold_forms::change;
+    GET "/holds/{hold}/change" Owner => hold_forms::back;
+    POST "/holds/{hold}/extend" Owner => hold_forms::extend;
+    GET "/holds/{hold}/extend" Owner => hold_forms::back;
+    POST "/holds/{hold}/release" Owner => hold_forms::release;
+    GET "/holds/{hold}/release" Owner => hold_forms::back;
     POST "/holds/{hold}/order" Owner => orders::order;
-    GET "/holds/{hold}/order" Owner => seats::back;
+    GET "/holds/{hold}/order" Owner => hold_forms::back;
     GET "/orders/{order}" Owner => orders::show_order;
     POST "/orders/{order}/pay" Owner => orders::pay;
     POST "/orders/{order}/cancel" Owner => orders::cancel;
@@ -68,12 +71,12 @@ table! {
     POST "/sign-in/{code}" Anybody => organiser::sign_in::take;
     POST "/organiser/sign-out" Anybody => organiser::sign_in::leave;
     GET "/organiser" House => organiser::evenings::list;
-    GET "/organiser/new" House => organiser::planner::begin;
-    POST "/organiser/new" House => organiser::planner::make;
-    GET "/organiser/drafts/{showtime}" House => organiser::planner::go_on;
-    GET "/organiser/drafts/{showtime}/{step}" House => organiser::planner::show_step;
-    POST "/organiser/drafts/{showtime}/{step}" House => organiser::planner::save;
-    POST "/organiser/showtimes/{showtime}/copy" House => organiser::planner::copy;
+    GET "/organiser/new" House => organiser::planner::handlers::begin;
+    POST "/organiser/new" House => organiser::planner::handlers::make;
+    GET "/organiser/drafts/{showtime}" House => organiser::planner::handlers::go_on;
+    GET "/organiser/drafts/{showtime}/{step}" House => organiser::planner::handlers::show_step;
+    POST "/organiser/drafts/{showtime}/{step}" House => organiser::planner::handlers::save;
+    POST "/organiser/showtimes/{showtime}/copy" House => organiser::planner::handlers::copy;
     GET "/organiser/showtimes/{showtime}" House => organiser::console::show_live;
     POST "/organiser/showtimes/{showtime}/line" House => organiser::console::steer;
     POST "/organiser/showtimes/{showtime}/pace" House => organiser::console::set_pace;
@@ -115,27 +118,4 @@ pub(crate) fn without_slash(uri: &Uri, headers: &HeaderMap) -> Option<Response> 
     let path = path.strip_prefix('/').filter(|path| !path.starts_with(['/', '\\']))?;
     let query = uri.query().map(|query| format!("?{query}")).unwrap_or_default();
     Some(Redirect::permanent(&format!("/{path}{query}")).into_response())
-}
-
-/// Two years: browsers that once came by https will not use http. Subdomains are left out: the house may have others.
-const HSTS: &str = "max-age=63072000";
-
-/// Marks a response that is a page already: whatever its status, it shows itself what is wrong.
-#[derive(Debug, Clone, Copy)]
-pub(crate) struct Page;
-
-/// A page. It is made for one visitor, so it must not be cached.
-fn html(status: StatusCode, page: impl Into<Body>, is_https: bool) -> Response {
-    let mut headers = HeaderMap::new();
-    let mut set = |name, value| headers.insert(name, HeaderValue::from_static(value));
-    set(header::CONTENT_TYPE, "text/html; charset=utf-8");
-    set(header::CACHE_CONTROL, "no-store");
-    set(header::CONTENT_SECURITY_POLICY, vestibule_web::CONTENT_SECURITY_POLICY);
-    set(header::X_CONTENT_TYPE_OPTIONS, "nosniff");
-    // With a stricter policy, browsers would not send the origin of a form.
-    set(header::REFERRER_POLICY, "same-origin");
-    if is_https {
-        set(header::STRICT_TRANSPORT_SECURITY, HSTS);
-    }
-    (status, headers, Extension(Page), page.into()).into_response()
 }

@@ -1,34 +1,28 @@
 //! From checkout to tickets.
 
+use super::checkout::{mark, notice_beside, pay_form};
 use super::form::Form;
-use super::seats::hold_view;
-use super::showtime::{Refused, Scene, again, bill_of, path_of};
+use super::scene::bill_of;
+use super::showtime::{Refused, again};
 use super::values::{self, items, money, secs_until, show};
 use super::visit::{Confirmation, FrameSettings, Visit, is_passing, notice_of, patiently};
-use crate::app::App;
 use crate::desk::OrderHere;
-use crate::error::Problem;
-use crate::extract::{Id, IdempotencyKey, Query};
+use crate::ground::idempotency::IdempotencyKey;
+use crate::http::extract::{Id, Query};
+use crate::http::problem::Problem;
 use axum::response::Response;
 use http::StatusCode;
-use vestibule_engine::{
-    BUYER_LEN_MAX, HoldId, HoldView, Money, OrderId, OrderState as State, OrderView, PaymentId, PaymentOutcome,
-};
+use vestibule_api::Code;
+use vestibule_engine::{HoldId, Money, OrderId, OrderState as State, OrderView, PaymentId, PaymentOutcome};
 use vestibule_web::View;
-use vestibule_web::views::{
-    Checkout, FieldProblem, HoldItem, MoneyBack, Notice, Order, OrderState, Pass, PassState, Pay, Problem as Shown,
-    TestCard, Typed,
-};
+use vestibule_web::views::{HoldItem, MoneyBack, Notice, Order, OrderState, Pass, PassState, Problem as Shown};
 
 /// How often a page reloads while the outcome of a payment is unknown.
 const LOOK_SECS: u32 = 5;
-/// The longest e-mail address (RFC 5321).
-const EMAIL_LEN_MAX: usize = 254;
-
 /// `GET /orders/{order}`
 pub(super) async fn show_order(Id(id): Id<OrderId>, visit: Visit) -> Result<Response, Problem> {
-    let (app, caller) = (visit.app.clone(), visit.known()?);
-    let here = patiently(|| app.see_order(caller, id)).await?;
+    let (desk, caller) = (visit.desk.clone(), visit.known()?);
+    let here = patiently(|| desk.see_order(caller, id)).await?;
     if let Some(payment) = visit.unsure_of(id)
         && here.order.state == State::PendingPayment
         && !is_known(&here.order, payment)
@@ -43,16 +37,16 @@ pub(super) async fn show_order(Id(id): Id<OrderId>, visit: Visit) -> Result<Resp
 /// The keys of both steps are derived from the form's. So a double click is one order and one charge, and a form that
 /// is sent again after a crash continues where it stopped.
 pub(super) async fn order(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, caller) = (visit.app.clone(), visit.known()?);
+    let (desk, caller) = (visit.desk.clone(), visit.known()?);
     let (place, pay) = (form.key.step("order"), form.key.step("pay"));
     // Another tab may have changed the seats since the buyer saw them.
     let has_changed = form.has("seen")
-        && patiently(|| app.see_hold(caller, id)).await.is_ok_and(|here| mark(&here.hold) != form.text("seen"));
+        && patiently(|| desk.see_hold(caller, id)).await.is_ok_and(|here| mark(&here.hold) != form.text("seen"));
     let placed = match card_of(&form) {
-        _ if has_changed => {
-            Err(Problem::new(StatusCode::PRECONDITION_FAILED, "hold_changed", "the hold has other seats now"))
+        _ if has_changed => Err(Problem::new(Code::HoldChanged, "the hold has other seats now")),
+        Ok(_) => {
+            patiently(|| desk.place_order(caller, id, (form.text("email"), Some(form.text("name"))), &place)).await
         }
-        Ok(_) => patiently(|| app.place_order(caller, id, (form.text("email"), Some(form.text("name"))), &place)).await,
         Err(problem) => Err(problem),
     };
     let problem = match placed {
@@ -66,17 +60,12 @@ pub(super) async fn order(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Resul
     // The hold was ordered already, perhaps with another address in another tab. The order's own page shows it, and
     // takes the payment if it is due.
     if matches!(problem.status(), StatusCode::GONE | StatusCode::CONFLICT)
-        && let Some(order) = patiently(|| app.order_of_hold(caller, id)).await?
+        && let Some(order) = patiently(|| desk.order_of_hold(caller, id)).await?
     {
         return visit.go_on(&order_path(order), None, None);
     }
     let showtime = visit.showtime_of(id).await?;
     again(showtime, visit, &Query::of("pay", "1"), Refused { problem, form: &form }).await
-}
-
-/// A short hash of what a hold has. The page to pay sends it back.
-pub(super) fn mark(hold: &HoldView) -> String {
-    crate::hex::hex(&crate::extract::digest(&[&vestibule_engine::codec::encode(&hold.places)])[..8])
 }
 
 /// `POST /orders/{order}/pay`
@@ -91,8 +80,8 @@ pub(super) async fn pay(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result
 
 /// `POST /orders/{order}/cancel`
 pub(super) async fn cancel(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (app, caller) = (visit.app.clone(), visit.known()?);
-    match patiently(|| app.cancel_order(caller, id, &form.key)).await {
+    let (desk, caller) = (visit.desk.clone(), visit.known()?);
+    match patiently(|| desk.cancel_order(caller, id, &form.key)).await {
         Ok(done) => {
             let change = Some((id.group(), done.index));
             visit.go_on(&order_path(id), change, Some(Confirmation::Canceled))
@@ -103,17 +92,17 @@ pub(super) async fn cancel(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Res
 
 /// Charges the card from the form, and shows the outcome.
 async fn charge(mut visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {
-    let (app, caller) = (visit.app.clone(), visit.known()?);
+    let (desk, caller) = (visit.desk.clone(), visit.known()?);
     let charged = match card_of(form) {
-        Ok(card) => patiently(|| app.pay(caller, id, card, key)).await,
+        Ok(card) => patiently(|| desk.pay(caller, id, card, key)).await,
         Err(problem) => Err(problem),
     };
     match charged {
         Ok(done) => visit.go_on(&order_path(id), Some((id.group(), done.index)), None),
         Err(problem) if is_passing(&problem) => {
-            // The payment must be settled even if this browser never comes back.
-            app.settle(caller, id, form.text("card").to_owned(), key.clone());
-            visit.be_unsure_of(id, app.payment_under(id, key)?)?;
+            // The payment must be reconciled even if this browser never comes back.
+            desk.retry_payment(caller, id, form.text("card").to_owned(), key.clone());
+            visit.be_unsure_of(id, desk.payment_under(id, key)?)?;
             unknown(visit, id, StatusCode::SERVICE_UNAVAILABLE).await
         }
         Err(problem) => order_again(visit, id, problem, form).await,
@@ -127,14 +116,8 @@ fn order_path(id: OrderId) -> String {
 /// The card of a form.
 fn card_of(form: &Form) -> Result<&str, Problem> {
     let card = form.text("card");
-    let missing = || Problem::unprocessable("unknown_card", "no card was chosen").with("field", "card");
+    let missing = || Problem::new(Code::UnknownCard, "no card was chosen").with("field", "card");
     if card.is_empty() { Err(missing()) } else { Ok(card) }
-}
-
-/// The message at the top of the page after a refused form; `None` if a field shows the reason.
-pub(super) fn notice_beside(pay: &Pay, problem: &Problem) -> Option<Notice> {
-    let is_beside = [&pay.name, &pay.email, &pay.card].iter().any(|field| field.problem.is_some());
-    if is_beside { None } else { notice_of(problem) }
 }
 
 fn is_known(order: &OrderView, payment: PaymentId) -> bool {
@@ -151,21 +134,21 @@ async fn unknown(mut visit: Visit, id: OrderId, status: StatusCode) -> Result<Re
 /// The order's page after a refused form.
 async fn order_again(mut visit: Visit, id: OrderId, problem: Problem, form: &Form) -> Result<Response, Problem> {
     visit.path = order_path(id);
-    let (app, caller) = (visit.app.clone(), visit.known()?);
+    let (desk, caller) = (visit.desk.clone(), visit.known()?);
     // If the order cannot be read, the problem is all that can be shown.
-    let here = patiently(|| app.see_order(caller, id)).await.map_err(|_| problem.clone())?;
+    let here = patiently(|| desk.see_order(caller, id)).await.map_err(|_| problem.clone())?;
     order_page(visit, &here, Some((form, &problem))).await
 }
 
 async fn order_page(visit: Visit, here: &OrderHere, refused: Option<(&Form, &Problem)>) -> Result<Response, Problem> {
-    let app = visit.app.clone();
+    let desk = visit.desk.clone();
     let OrderHere { order, name, showtime } = here;
-    let bill = bill_of(&app, showtime).await;
+    let bill = bill_of(&desk, showtime).await;
     let mut back = money_back(order);
     let state = match order.state {
         State::PendingPayment => OrderState::ToPay {
-            pay: pay_form(&app, refused, Some(&order.email)),
-            left: secs_until(order.pay_by, app.clock.now()),
+            pay: pay_form(&desk, refused, Some(&order.email)),
+            left: secs_until(order.pay_by, desk.clock.now()),
         },
         State::Completed => OrderState::Paid { passes: passes(&visit, here).await },
         State::Canceled => OrderState::Canceled,
@@ -199,12 +182,12 @@ async fn order_page(visit: Visit, here: &OrderHere, refused: Option<(&Form, &Pro
         name: name.clone(),
     };
     let status = refused.map_or(StatusCode::OK, |(_, problem)| problem.status());
-    let house = Some(showtime.layout.name.clone());
+    let heading = Some(showtime.layout.name.clone());
     // Reloads until the codes are there, or the outcome of another payment.
     let is_waiting = matches!(&view.state, OrderState::Paid { passes } if passes.is_empty())
         || notice == Some(Notice::PaymentInProgress);
     let renew_after = is_waiting.then_some(LOOK_SECS);
-    visit.page(status, &View::Order(view), FrameSettings { house, renew_after, notice }).await
+    visit.page(status, &View::Order(view), FrameSettings { heading, renew_after, notice }).await
 }
 
 /// The line for a refunded place.
@@ -234,46 +217,9 @@ fn money_back(order: &OrderView) -> Vec<MoneyBack> {
 async fn passes(visit: &Visit, here: &OrderHere) -> Vec<Pass> {
     let Ok(caller) = visit.known() else { return Vec::new() };
     let id = here.order.order;
-    let found = patiently(|| visit.app.see_passes(caller, id)).await;
+    let found = patiently(|| visit.desk.see_passes(caller, id)).await;
     let passes = found
-        .inspect_err(|problem| tracing::warn!(code = problem.code(), "the passes of an order cannot be shown"))
+        .inspect_err(|problem| tracing::warn!(code = %problem.code(), "the passes of an order cannot be shown"))
         .map(|(_, passes)| passes);
     passes.unwrap_or_default().into_iter().map(|pass| values::pass(pass, here)).collect()
-}
-
-/// The page on which a hold is paid.
-pub(super) fn checkout(app: &App, scene: &Scene, hold: &HoldView, refused: Option<(&Form, &Problem)>) -> Checkout {
-    Checkout {
-        show: scene.show.clone(),
-        hold: hold_view(scene, hold),
-        pay: pay_form(app, refused, None),
-        seats_href: path_of(scene.showtime.id()),
-    }
-}
-
-/// The fields of a payment form with what was typed, and what is wrong with each.
-fn pay_form(app: &App, refused: Option<(&Form, &Problem)>, email: Option<&str>) -> Pay {
-    let typed = |name: &str| {
-        let Some((form, problem)) = refused else { return Typed::default() };
-        let value = form.text(name).to_owned();
-        let field = problem.member("field").and_then(|field| field.as_str());
-        // Empty fields are reported at once, even if another check failed first.
-        let is_at_fault =
-            value.is_empty() || field == Some(name) || (name == "card" && problem.code() == "unknown_card");
-        let fault = match name {
-            _ if value.is_empty() => FieldProblem::Missing,
-            "email" if !value.contains('@') => FieldProblem::NoAt,
-            "email" if value.len() > EMAIL_LEN_MAX => FieldProblem::TooLong,
-            "name" if value.len() > BUYER_LEN_MAX => FieldProblem::TooLong,
-            _ => FieldProblem::Wrong,
-        };
-        Typed { value, problem: is_at_fault.then_some(fault) }
-    };
-    let cards = app.payments.test_cards().iter();
-    Pay {
-        name: if email.is_some() { Typed::default() } else { typed("name") },
-        email: email.map_or_else(|| typed("email"), |email| Typed { value: email.to_owned(), problem: None }),
-        card: typed("card"),
-        cards: cards.map(|&(token, pays)| TestCard { token: token.to_owned(), pays }).collect(),
-    }
 }

@@ -3,30 +3,31 @@
 //! Opening the link shows whose place it is and changes nothing, since programs open links too to show a preview. The
 //! button stores a cookie that opens what its owner has in that showtime, and nothing else of theirs.
 
-use super::showtime::{bill_of, path_of};
+use super::scene::{bill_of, path_of};
 use super::values::{moment, show};
 use super::visit::{FrameSettings, Visit};
-use crate::app::App;
-use crate::error::Problem;
-use crate::extract::Query;
-use crate::session::place_cookie;
+use crate::desk::Desk;
+use crate::http::extract::Query;
+use crate::http::problem::Problem;
+use crate::http::session::place_cookie;
 use crate::tokens::{Grant, Verified};
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
 use std::sync::Arc;
+use vestibule_api::Code;
 use vestibule_engine::{OrderId, ShowtimeId, Timestamp};
 use vestibule_web::View;
 use vestibule_web::views::PlacePage;
 
 /// `GET /place/{token}`
 pub(super) async fn show_place(Path(token): Path<String>, visit: Visit, query: Query) -> Result<Response, Problem> {
-    let app = visit.app.clone();
-    let (id, verified) = read(&app, &token).await?;
-    let showtime = app.mirror.showtime(id).await?;
-    let bill = bill_of(&app, &showtime).await;
+    let desk = visit.desk.clone();
+    let (id, verified) = read(&desk, &token).await?;
+    let showtime = desk.mirror.showtime(id).await?;
+    let bill = bill_of(&desk, &showtime).await;
     let status = showtime.status().await?;
-    let standing = app.see_standing(verified.caller, &showtime, &status, visit.index_min(id.group())).await?;
+    let standing = desk.see_standing(verified.caller, &showtime, &status, visit.index_min(id.group())).await?;
     let ticket = standing.ticket.as_ref();
     let show = show(&showtime, bill.as_deref());
     let ends_at = Timestamp(verified.expires_at.saturating_mul(1_000));
@@ -37,15 +38,15 @@ pub(super) async fn show_place(Path(token): Path<String>, visit: Visit, query: Q
         token,
         order: order(&query, id).map(|order| order.to_string()),
     };
-    let settings = FrameSettings { house: Some(showtime.layout.name.clone()), ..FrameSettings::default() };
+    let settings = FrameSettings { heading: Some(showtime.layout.name.clone()), ..FrameSettings::default() };
     visit.page(StatusCode::OK, &View::Place(view), settings).await
 }
 
 /// `POST /place/{token}`
 pub(super) async fn take(Path(token): Path<String>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
-    let app = visit.app.clone();
-    let (id, verified) = read(&app, &token).await?;
-    visit.keep(place_cookie(&app, id, &token, verified.expires_at)?);
+    let desk = visit.desk.clone();
+    let (id, verified) = read(&desk, &token).await?;
+    visit.keep(place_cookie(&desk, id, &token, verified.expires_at)?);
     let path = order(&query, id).map_or_else(|| path_of(id), |order| format!("/orders/{order}"));
     visit.go_on(&path, None, None)
 }
@@ -56,9 +57,9 @@ fn order(query: &Query, showtime: ShowtimeId) -> Option<OrderId> {
 }
 
 /// `GET /place/{token}/code.svg`: the link as a QR code.
-pub(super) async fn code(State(app): State<Arc<App>>, Path(token): Path<String>) -> Result<Response, Problem> {
-    read(&app, &token).await?;
-    let picture = vestibule_web::qr_svg(&app.site().url(&format!("/place/{token}")));
+pub(super) async fn code(State(desk): State<Arc<Desk>>, Path(token): Path<String>) -> Result<Response, Problem> {
+    read(&desk, &token).await?;
+    let picture = vestibule_web::qr_svg(&desk.site().url(&format!("/place/{token}")));
     let picture = picture.ok_or_else(|| Problem::internal("a link does not fit into a picture"))?;
     let headers = [
         (header::CONTENT_TYPE, HeaderValue::from_static("image/svg+xml")),
@@ -69,15 +70,15 @@ pub(super) async fn code(State(app): State<Arc<App>>, Path(token): Path<String>)
 }
 
 /// The showtime of the link, and the owner of the place.
-async fn read(app: &App, token: &str) -> Result<(ShowtimeId, Verified), Problem> {
-    let over = |detail: &str| Problem::new(StatusCode::GONE, "link_over", detail);
-    let verified = app.tokens.verify(token).await.map_err(|problem| match problem.code() {
-        "token_expired" => over("the show is over"),
-        "invalid_token" => Problem::not_found("not_found", "this link opens nothing"),
-        _ => problem,
+async fn read(desk: &Desk, token: &str) -> Result<(ShowtimeId, Verified), Problem> {
+    let over = |detail: &str| Problem::new(Code::LinkOver, detail);
+    let verified = desk.tokens.verify(token).await.map_err(|fault| match fault.code() {
+        Code::TokenExpired => over("the show is over"),
+        Code::InvalidToken => Problem::new(Code::NotFound, "this link opens nothing"),
+        _ => fault.into(),
     })?;
     match verified.caller.grant {
         Grant::Place { showtime, .. } => Ok((showtime, verified)),
-        _ => Err(Problem::not_found("not_found", "this link opens nothing")),
+        _ => Err(Problem::new(Code::NotFound, "this link opens nothing")),
     }
 }

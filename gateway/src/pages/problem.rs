@@ -1,11 +1,14 @@
 //! Error pages: what went wrong, and what to do next.
 
-use super::{html, language};
-use crate::app::App;
-use crate::error::Problem;
+use super::html::html;
+use crate::desk::Desk;
+use crate::http::language;
+use crate::http::problem::Problem;
 use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use serde_json::Value;
+use vestibule_api::Code;
+use vestibule_api::hex::hex;
 use vestibule_web::views::{Fault, Problem as Shown, SignIn};
 use vestibule_web::{Frame, View};
 
@@ -26,19 +29,25 @@ pub(crate) fn is_wanted(uri: &Uri, headers: &HeaderMap) -> bool {
 }
 
 /// A problem as a page. `None` if even that fails.
-pub(crate) fn page(app: &App, problem: &Problem, uri: &Uri, headers: &HeaderMap, request_id: &str) -> Option<Response> {
-    let site = app.site();
+pub(crate) fn page(
+    desk: &Desk,
+    problem: &Problem,
+    uri: &Uri,
+    headers: &HeaderMap,
+    request_id: &str,
+) -> Option<Response> {
+    let site = desk.site();
     let is_for_organisers = uri.path().starts_with("/organiser") || uri.path() == "/cluster";
     let view = match problem.status() {
         StatusCode::UNAUTHORIZED if is_for_organisers => View::SignIn(SignIn { code: None, over: false }),
-        StatusCode::FORBIDDEN if is_for_organisers && problem.code() == "wrong_role" => {
+        StatusCode::FORBIDDEN if is_for_organisers && problem.code() == Code::WrongRole => {
             View::SignIn(SignIn { code: None, over: false })
         }
         _ => View::Problem(shown(problem, request_id)),
     };
     let query = uri.query().unwrap_or_default();
     let language = language::of(query, headers, &site);
-    let key = crate::hex::hex(&app.ids.draw().to_be_bytes());
+    let key = hex(&desk.ids.draw().to_be_bytes());
     let frame = Frame::new(language, language::without_settings(uri.path(), query), key);
     match vestibule_web::render(&view, &frame) {
         Ok(page) => {
@@ -71,7 +80,7 @@ fn from_here(uri: &Uri, headers: &HeaderMap) -> Option<HeaderValue> {
 fn shown(problem: &Problem, request_id: &str) -> Shown {
     let retry_after = problem.retry_after_secs().unwrap_or(5);
     match problem.status() {
-        _ if problem.code() == "short_of_memory" => Shown::ShortOfMemory,
+        _ if problem.code() == Code::ShortOfMemory => Shown::ShortOfMemory,
         StatusCode::NOT_FOUND => Shown::NotFound,
         StatusCode::GONE => Shown::Gone { show: None },
         StatusCode::TOO_MANY_REQUESTS => Shown::TooMany { retry_after },
@@ -87,7 +96,7 @@ pub(super) fn fault_of(problem: &Problem) -> Fault {
     let small = |name| number(name).map(|number| u32::try_from(number).unwrap_or(u32::MAX));
     let seats = problem.member("seats").and_then(Value::as_array).into_iter().flatten();
     Fault {
-        code: problem.code().to_owned(),
+        code: problem.code().to_string(),
         seats: seats.filter_map(Value::as_str).map(str::to_owned).collect(),
         max: small("max"),
         taken: small("taken"),

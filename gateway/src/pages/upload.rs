@@ -1,9 +1,13 @@
 //! Forms with a file: `multipart/form-data` (RFC 7578). The body was read before, with a limit.
 
 use bytes::Bytes;
+use futures::stream;
+use std::convert::Infallible;
 
 /// The most fields.
 const PARTS_MAX: usize = 100;
+/// The longest boundary (RFC 2046).
+const BOUNDARY_LEN_MAX: usize = 70;
 
 /// A field, or a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -14,63 +18,34 @@ pub(super) struct Part {
 }
 
 /// The parts of a form; `None` if it is malformed.
-pub(super) fn parts(content_type: &str, body: &Bytes) -> Option<Vec<Part>> {
-    let (kind, settings) = content_type.split_once(';')?;
-    let is_form = kind.trim().eq_ignore_ascii_case("multipart/form-data");
-    let boundary = settings.split(';').find_map(|setting| setting.trim().strip_prefix("boundary="))?.trim_matches('"');
-    if !is_form || boundary.is_empty() || boundary.len() > 70 {
-        return None;
-    }
-    // The first boundary may have no line break before it.
-    let mark = format!("\r\n--{boundary}");
-    let mut at = if body.starts_with(&mark.as_bytes()[2..]) {
-        mark.len() - 2
-    } else {
-        find(body, mark.as_bytes(), 0)? + mark.len()
-    };
+pub(super) async fn parts(content_type: &str, body: Bytes) -> Option<Vec<Part>> {
+    let boundary = multer::parse_boundary(content_type)
+        .ok()
+        .filter(|boundary| (1..=BOUNDARY_LEN_MAX).contains(&boundary.len()))?;
+    let mut form = multer::Multipart::new(stream::iter([Ok::<_, Infallible>(body)]), boundary);
     let mut parts = Vec::new();
-    while body.get(at..at + 2)? == b"\r\n" {
-        let head_end = find(body, b"\r\n\r\n", at)?;
-        let end = find(body, mark.as_bytes(), head_end)?;
-        let head = String::from_utf8_lossy(body.get(at + 2..head_end)?);
-        // A part without content ends with its header.
-        let bytes = body.slice((head_end + 4).min(end)..end);
-        parts.push(Part { name: setting(&head, "name")?, is_file: setting(&head, "filename").is_some(), bytes });
-        if parts.len() > PARTS_MAX {
+    while let Some(field) = form.next_field().await.ok()? {
+        if parts.len() == PARTS_MAX {
             return None;
         }
-        at = end + mark.len();
+        // multer gives no name for a file if it cannot read it, such as one in Latin-1. It is a file all the same.
+        let disposition = field.headers().get(http::header::CONTENT_DISPOSITION)?;
+        let is_file = String::from_utf8_lossy(disposition.as_bytes()).contains("; filename=");
+        let name = field.name()?.to_owned();
+        parts.push(Part { name, is_file, bytes: field.bytes().await.ok()? });
     }
-    (body.get(at..at + 2)? == b"--").then_some(parts)
-}
-
-/// A parameter of `Content-Disposition`. Browsers percent-encode quotes and line breaks in names.
-fn setting(head: &str, name: &str) -> Option<String> {
-    let is_it = |line: &&str| line.to_ascii_lowercase().starts_with("content-disposition:");
-    let line = head.split("\r\n").find(is_it)?;
-    let (_, rest) = line.split_once(&format!("; {name}=\""))?;
-    Some(rest.split('"').next()?.to_owned())
-}
-
-/// The first position of `wanted` at or after `from`.
-fn find(body: &[u8], wanted: &[u8], from: usize) -> Option<usize> {
-    let first = wanted.first()?;
-    let mut at = from;
-    loop {
-        at += body.get(at..)?.iter().position(|byte| byte == first)?;
-        if body[at..].starts_with(wanted) {
-            return Some(at);
-        }
-        at += 1;
-    }
+    Some(parts)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use futures::FutureExt;
 
     fn read(body: &str) -> Option<Vec<(String, bool, String)>> {
-        let parts = parts("multipart/form-data; boundary=x", &Bytes::from(body.to_owned()))?;
+        let parts = parts("multipart/form-data; boundary=x", Bytes::from(body.to_owned()))
+            .now_or_never()
+            .expect("it is all there")?;
         let text = |part: Part| (part.name, part.is_file, String::from_utf8_lossy(&part.bytes).into_owned());
         Some(parts.into_iter().map(text).collect())
     }
@@ -85,6 +60,16 @@ mod tests {
     }
 
     #[test]
+    fn a_file_is_one_whatever_it_is_called() {
+        for name in [&b"back\\"[..], b"pl\xe4n.csv", b""] {
+            let head = b"--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"";
+            let body = [&head[..], name, b"\"\r\n\r\na\r\n--x--"].concat();
+            let parts = parts("multipart/form-data; boundary=x", body.into()).now_or_never().flatten().unwrap();
+            assert!(parts[0].is_file, "{name:?}");
+        }
+    }
+
+    #[test]
     fn what_is_no_form_is_none() {
         let empty = "--x\r\nContent-Disposition: form-data; name=\"a\"\r\n\r\n\r\n--x--";
         assert_eq!(read(empty).unwrap(), [("a".to_owned(), false, String::new())]);
@@ -95,7 +80,7 @@ mod tests {
         }
         assert_eq!(read("--x--"), Some(Vec::new()));
         for kind in ["text/csv", "multipart/form-data", "multipart/form-data; boundary=", "text/plain; boundary=x"] {
-            assert_eq!(parts(kind, &Bytes::from_static(b"--x--")), None, "{kind}");
+            assert_eq!(parts(kind, Bytes::from_static(b"--x--")).now_or_never(), Some(None), "{kind}");
         }
     }
 }

@@ -1,9 +1,8 @@
 //! Converts values of the cluster into those of the pages.
 
-use crate::desk::{OnTheBill, OrderHere};
-use crate::layout::Layout;
-use crate::mirror::Showtime;
-use crate::passes::{self, Place};
+use crate::desk::OrderHere;
+use crate::mirror::{Layout, OnTheBill, Showtime};
+use crate::passes::{self, Spot};
 use vestibule_engine::{CategoryCounts, Places, SeatId, Timestamp};
 use vestibule_web::views::{HoldItem, Moment, Money, Pass, PassState, PriceGroup, SeatName, Show};
 
@@ -77,9 +76,9 @@ pub(super) fn items(places: &Places, showtime: &Showtime) -> Vec<HoldItem> {
 /// A pass with the name and price of its place, and the name of the guest.
 pub(super) fn pass(pass: passes::Pass, OrderHere { name, showtime, .. }: &OrderHere) -> Pass {
     let (layout, prices) = (&showtime.layout, &showtime.info.prices);
-    let (seat, area, category) = match pass.place {
-        Place::Seat(id) => (seat_name(layout, id), None, layout.index.category(id)),
-        Place::InArea(id, _) => {
+    let (seat, area, category) = match pass.spot {
+        Spot::Seat(id) => (seat_name(layout, id), None, layout.index.category(id)),
+        Spot::InArea(id, _) => {
             let area = layout.map.area(id);
             (None, area.map(|area| area.name.clone()), area.map(|area| area.category))
         }

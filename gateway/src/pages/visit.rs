@@ -1,12 +1,13 @@
 //! One request for a page: who sends it, in which language, and which cookies the response sets.
 
-use super::language;
+use super::html::html;
 use super::problem::fault_of;
-use crate::app::App;
-use crate::backend::SILENT_SECONDS;
-use crate::body::{SharedBody, takes_gzip};
-use crate::error::Problem;
-use crate::session::{self, Session, must_be_ours};
+use crate::desk::Desk;
+use crate::ground::shared_body::SharedBody;
+use crate::http::negotiation::takes_gzip;
+use crate::http::problem::{Problem, SILENT_SECONDS};
+use crate::http::session::{Session, must_be_ours};
+use crate::http::{language, session};
 use crate::tokens::Caller;
 use axum::extract::{FromRequestParts, RawPathParams};
 use axum::response::{IntoResponse, Response};
@@ -16,11 +17,11 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
+use vestibule_api::Code;
+use vestibule_api::hex::hex;
 use vestibule_engine::{GroupId, HoldId, OrderId, PaymentId, ShowtimeId};
-use vestibule_web::{
-    Frame, Language, View,
-    views::{Details, Notice},
-};
+use vestibule_web::views::{Details, Notice};
+use vestibule_web::{Frame, Language, View};
 
 /// How long a message waits for the next page to show it.
 const CONFIRMATION_SECS: u64 = 60;
@@ -36,7 +37,7 @@ const PAUSE_MAX: Duration = Duration::from_millis(800);
 
 /// One request for a page, or one form.
 pub(super) struct Visit {
-    pub(super) app: Arc<App>,
+    pub(super) desk: Arc<Desk>,
     /// The visitor. `None` for a first visitor, who becomes a guest with the first form.
     pub(super) caller: Option<Caller>,
     pub(super) language: Language,
@@ -92,31 +93,32 @@ impl From<Confirmation> for Notice {
 /// Settings of a page's frame that do not follow from the visit.
 #[derive(Debug, Default)]
 pub(super) struct FrameSettings {
-    pub(super) house: Option<String>,
+    /// The name in the header: of the venue for buyers, of the house for organisers.
+    pub(super) heading: Option<String>,
     pub(super) renew_after: Option<u32>,
     pub(super) notice: Option<Notice>,
 }
 
-impl FromRequestParts<Arc<App>> for Visit {
+impl FromRequestParts<Arc<Desk>> for Visit {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
-        let site = app.site();
+    async fn from_request_parts(parts: &mut Parts, desk: &Arc<Desk>) -> Result<Self, Problem> {
+        let site = desk.site();
         let mut cookies = Vec::new();
         let caller = if parts.headers.contains_key(header::AUTHORIZATION) {
-            Some(Caller::from_request_parts(parts, app).await?)
+            Some(Caller::from_request_parts(parts, desk).await?)
         } else {
             // Also without a cookie: another site must not be able to sign this browser in as somebody else.
             if !parts.method.is_safe() {
                 must_be_ours(&site, &parts.headers)?;
             }
             let session = Session::read(&parts.headers, &site);
-            if let Some(own) = session.own(app).await? {
-                cookies.extend(session::renewed(app, &own).await?);
+            if let Some(own) = session.own(desk).await? {
+                cookies.extend(session::renewed(desk, &own).await?);
             }
-            let params = RawPathParams::from_request_parts(parts, app).await;
+            let params = RawPathParams::from_request_parts(parts, desk).await;
             let params = params.map_err(|error| Problem::malformed(error.body_text()))?;
-            session.caller(app, &params).await?
+            session.caller(desk, &params).await?
         };
         let query = parts.uri.query().unwrap_or_default();
         if let Some(language) = language::asked_for(query) {
@@ -136,7 +138,7 @@ impl FromRequestParts<Arc<App>> for Visit {
             Some((order.parse().ok()?, payment.parse().ok()?))
         });
         Ok(Self {
-            app: Arc::clone(app),
+            desk: Arc::clone(desk),
             caller,
             language: language::of(query, &parts.headers, &site),
             path: language::without_settings(parts.uri.path(), query),
@@ -161,7 +163,7 @@ impl Visit {
 
     /// The visitor, for pages that need one.
     pub(super) fn known(&self) -> Result<Caller, Problem> {
-        self.caller.ok_or_else(|| Problem::not_found("not_found", "there is nothing here for this visitor"))
+        self.caller.ok_or_else(|| Problem::new(Code::NotFound, "there is nothing here for this visitor"))
     }
 
     /// The payment of this order whose outcome was not known.
@@ -173,13 +175,13 @@ impl Visit {
     /// ended.
     pub(super) fn be_unsure_of(&mut self, order: OrderId, payment: PaymentId) -> Result<(), Problem> {
         let value = format!("{order}.{payment}");
-        self.cookies.push(session::set_cookie("unsure", &value, UNSURE_SECS, &self.app.site())?);
+        self.cookies.push(session::set_cookie("unsure", &value, UNSURE_SECS, &self.desk.site())?);
         Ok(())
     }
 
     /// After how many seconds to retry a page that cannot be shown now.
     pub(super) fn retry_secs(&self) -> u32 {
-        RETRY_SECS + self.app.returns.next_secs()
+        RETRY_SECS + self.desk.returns.next_secs()
     }
 
     /// The code for a channel of this showtime that this browser has.
@@ -189,8 +191,8 @@ impl Visit {
 
     /// The showtime to whose page a form about a hold returns.
     pub(super) async fn showtime_of(&self, hold: HoldId) -> Result<ShowtimeId, Problem> {
-        let gone = || Problem::new(StatusCode::GONE, "hold_gone", "the hold has ended");
-        let showtime = patiently(|| self.app.showtime_of_hold(hold)).await?;
+        let gone = || Problem::new(Code::HoldGone, "the hold has ended");
+        let showtime = patiently(|| self.desk.showtime_of_hold(hold)).await?;
         showtime.or(self.came_from.filter(|showtime| showtime.group() == hold.group())).ok_or_else(gone)
     }
 
@@ -206,14 +208,14 @@ impl Visit {
         view: &View,
         settings: FrameSettings,
     ) -> Result<Response, Problem> {
-        let key = crate::hex::hex(&self.app.ids.draw().to_be_bytes());
-        let site = self.app.site();
+        let key = hex(&self.desk.ids.draw().to_be_bytes());
+        let site = self.desk.site();
         if self.confirmation.is_some() {
             // It is shown only once.
             self.cookies.push(session::set_cookie("said", "", 0, &site)?);
         }
         let mut frame = Frame::new(self.language, self.path, key);
-        frame.house = settings.house;
+        frame.house = settings.heading;
         frame.renew_after = settings.renew_after;
         frame.notice = settings.notice.or(self.confirmation.map(Notice::from));
         frame.still = self.still;
@@ -221,7 +223,7 @@ impl Visit {
             // It may have ten thousand rows, and would hold up other requests.
             View::GuestList(_) => {
                 let view = view.clone();
-                self.app.reading.run(move || vestibule_web::render_with(&view, &frame, &self.details)).await?
+                self.desk.file_work.run(move || vestibule_web::render_with(&view, &frame, &self.details)).await?
             }
             view => vestibule_web::render_with(view, &frame, &self.details),
         };
@@ -229,9 +231,9 @@ impl Visit {
         // Only the page of the seats is long. Other pages are short, and some contain secrets, which the compressed
         // length could reveal.
         let takes_gzip = self.takes_gzip && matches!(view, View::Seats(_));
-        let gzip = body.gzip_for(takes_gzip, &self.app.heavy).await?;
+        let gzip = body.gzip_for(takes_gzip, &self.desk.heavy).await?;
         let is_gzip = gzip.is_some();
-        let mut response = super::html(status, gzip.unwrap_or_else(|| body.plain().clone()), site.is_https());
+        let mut response = html(status, gzip.unwrap_or_else(|| body.plain().clone()), site.is_https());
         if is_gzip {
             response.headers_mut().insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
         }
@@ -240,7 +242,7 @@ impl Visit {
             response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("private, no-cache"));
         }
         if status == StatusCode::SERVICE_UNAVAILABLE {
-            let retry_after = settings.renew_after.unwrap_or_else(|| RETRY_SECS + self.app.returns.next_secs());
+            let retry_after = settings.renew_after.unwrap_or_else(|| RETRY_SECS + self.desk.returns.next_secs());
             response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from(retry_after));
         }
         Ok(with_cookies(response, self.cookies))
@@ -254,10 +256,10 @@ impl Visit {
         confirmation: Option<Confirmation>,
     ) -> Result<Response, Problem> {
         if let Some((name, _)) = CONFIRMATIONS.iter().find(|(_, other)| confirmation == Some(*other)) {
-            self.cookies.push(session::set_cookie("said", name, CONFIRMATION_SECS, &self.app.site())?);
+            self.cookies.push(session::set_cookie("said", name, CONFIRMATION_SECS, &self.desk.site())?);
         }
         if let Some((group, index)) = change {
-            self.cookies.push(session::seen_cookie(group, index, &self.app.site())?);
+            self.cookies.push(session::seen_cookie(group, index, &self.desk.site())?);
         }
         let location = HeaderValue::from_str(path).map_err(Problem::internal)?;
         let headers = [(header::LOCATION, location), (header::CACHE_CONTROL, HeaderValue::from_static("no-store"))];
@@ -279,11 +281,13 @@ fn with_cookies(mut response: Response, cookies: Vec<HeaderValue>) -> Response {
 
 /// Retries until the cluster answers, for at most [`PATIENCE`]. Commands have an idempotency key, so they take effect
 /// only once.
-pub(super) async fn patiently<T, F: Future<Output = Result<T, Problem>>>(ask: impl Fn() -> F) -> Result<T, Problem> {
+pub(super) async fn patiently<T, E: Into<Problem>, F: Future<Output = Result<T, E>>>(
+    ask: impl Fn() -> F,
+) -> Result<T, Problem> {
     let until = Instant::now() + PATIENCE;
     let mut pause = PAUSE_MIN;
     loop {
-        let problem = match ask().await {
+        let problem = match ask().await.map_err(Into::into) {
             // A group that has been silent for long is not waited for.
             Err(problem) if is_passing(&problem) && problem.member(SILENT_SECONDS).is_none() => problem,
             answer => return answer,
@@ -298,7 +302,7 @@ pub(super) async fn patiently<T, F: Future<Output = Result<T, Problem>>>(ask: im
 
 /// Whether the problem goes away once the group has a leader again.
 pub(super) fn is_passing(problem: &Problem) -> bool {
-    matches!(problem.code(), "no_leader" | "unavailable" | "outcome_unknown")
+    matches!(problem.code(), Code::NoLeader | Code::Unavailable | Code::OutcomeUnknown)
 }
 
 /// The message at the top of the page after a refused form.

@@ -1,83 +1,68 @@
 //! Guests, keys, and what OpenID clients ask for.
 
-use super::{json, json_bytes};
-use crate::app::App;
-use crate::error::Problem;
-use crate::extract::{IdempotencyKey, NoBody};
-use crate::tokens::{Caller, Grant, Role, TokenFault};
+use crate::desk::Desk;
+use crate::ground::fault::{Fault, TokenFault};
+use crate::ground::idempotency::IdempotencyKey;
+use crate::http::answers::json;
+use crate::http::answers::json_bytes;
+use crate::http::extract::NoBody;
+use crate::http::problem::Problem;
+use crate::tokens::{Caller, Grant};
 use axum::extract::State;
 use axum::response::Response;
 use bytes::Bytes;
 use http::{HeaderValue, StatusCode};
-use serde::Serialize;
 use serde_json::json;
 use std::sync::Arc;
-use utoipa::ToSchema;
-use vestibule_engine::UserId;
-
-/// The answer to `POST /auth/guest`.
-#[derive(Debug, Serialize, ToSchema)]
-#[serde(rename_all = "camelCase")]
-pub(super) struct GuestToken {
-    /// For `Authorization: Bearer`.
-    access_token: String,
-    /// In seconds.
-    expires_in: u64,
-}
+use vestibule_api::Code;
+use vestibule_api::bodies::auth::GuestToken;
+use vestibule_engine::{Role, UserId};
 
 /// `POST /auth/guest`
-pub(super) async fn guest(State(app): State<Arc<App>>, key: IdempotencyKey, _: NoBody) -> Result<Response, Problem> {
-    if !app.config.guests {
-        return Err(TokenFault::Guest.problem());
+pub(super) async fn guest(State(desk): State<Arc<Desk>>, key: IdempotencyKey, _: NoBody) -> Result<Response, Problem> {
+    if !desk.config.guests {
+        return Err(Fault::from(TokenFault::Guest).into());
     }
     // Whoever knows the key is the guest, so only one that nobody guesses counts.
     let is_secret = key.required().is_ok_and(|key| key.bytes().filter(u8::is_ascii_hexdigit).count() >= 32);
-    let user = if is_secret { key.step("guest").request(&app, UserId(0)).0 } else { app.ids.draw() };
-    let (access_token, expires_in) = app.tokens.access(UserId(user), Role::Guest, None).await?;
+    let user = if is_secret { key.step("guest").request(&*desk.ids, UserId(0)).0 } else { desk.ids.draw() };
+    let (access_token, expires_in) = desk.tokens.access(UserId(user), Role::Guest, None).await?;
     json(StatusCode::CREATED, &GuestToken { access_token, expires_in })
 }
 
 /// `POST /auth/guest/renew`
-pub(super) async fn renew(State(app): State<Arc<App>>, caller: Caller, _: NoBody) -> Result<Response, Problem> {
+pub(super) async fn renew(State(desk): State<Arc<Desk>>, caller: Caller, _: NoBody) -> Result<Response, Problem> {
     // Cookies are renewed by the pages, and no script is to read one.
     if !matches!(caller.grant, Grant::Access { role: Role::Guest, .. }) || caller.by_cookie {
-        return Err(Problem::forbidden("wrong_role", "this needs the access token of a guest"));
+        return Err(Problem::new(Code::WrongRole, "this needs the access token of a guest"));
     }
-    let (access_token, expires_in) = app.tokens.access(caller.user, Role::Guest, None).await?;
+    let (access_token, expires_in) = desk.tokens.access(caller.user, Role::Guest, None).await?;
     json(StatusCode::OK, &GuestToken { access_token, expires_in })
 }
 
-/// Public keys as a JSON Web Key Set (RFC 7517).
-#[derive(ToSchema)]
-#[expect(dead_code, reason = "keys are written where they are kept")]
-pub(super) struct KeySet {
-    #[schema(value_type = Vec<Object>)]
-    keys: Vec<serde_json::Value>,
-}
-
 /// `GET /.well-known/jwks.json`
-pub(super) async fn jwks(State(app): State<Arc<App>>) -> Result<Response, Problem> {
-    let ring = app.tokens.ring().await?;
+pub(super) async fn jwks(State(desk): State<Arc<Desk>>) -> Result<Response, Problem> {
+    let ring = desk.tokens.ring().await?;
     let body = Bytes::copy_from_slice(ring.jwks().as_bytes());
     Ok(json_bytes(StatusCode::OK, body, HeaderValue::from_static("public, max-age=60")))
 }
 
 /// `GET /.well-known/pass-keys.json`: the keys that check the codes of passes. They are separate from the token keys,
 /// so that a signature of one kind is never accepted for the other.
-pub(super) async fn pass_keys(State(app): State<Arc<App>>) -> Result<Response, Problem> {
-    let body = Bytes::from(app.pass_keys().await?.jwks().to_string());
+pub(super) async fn pass_keys(State(desk): State<Arc<Desk>>) -> Result<Response, Problem> {
+    let body = Bytes::from(desk.pass_keys().await?.jwks().to_string());
     Ok(json_bytes(StatusCode::OK, body, HeaderValue::from_static("public, max-age=60")))
 }
 
 /// `GET /.well-known/openid-configuration`
-pub(super) async fn openid_configuration(State(app): State<Arc<App>>) -> Result<Response, Problem> {
+pub(super) async fn openid_configuration(State(desk): State<Arc<Desk>>) -> Result<Response, Problem> {
     // The issuer is the name in the tokens, which stays the same wherever the site moves.
-    let site = app.site().url("");
-    let issuer = if site.is_empty() { app.config.issuer.trim_end_matches('/') } else { &site };
+    let site = desk.site().url("");
+    let issuer = if site.is_empty() { desk.config.issuer.trim_end_matches('/') } else { &site };
     json(
         StatusCode::OK,
         &json!({
-            "issuer": app.config.issuer,
+            "issuer": desk.config.issuer,
             "jwks_uri": format!("{issuer}/.well-known/jwks.json"),
             "authorization_endpoint": format!("{issuer}/api/v1/auth/authorize"),
             "token_endpoint": format!("{issuer}/api/v1/auth/token"),
@@ -94,15 +79,10 @@ pub(super) async fn openid_configuration(State(app): State<Arc<App>>) -> Result<
 /// `GET /auth/authorize`: no OAuth client is registered here. RFC 6749 (4.1.2.1) says that the user must then be told,
 /// and not be redirected to an address from the request.
 pub(super) async fn authorize() -> Problem {
-    Problem::new(
-        StatusCode::BAD_REQUEST,
-        "unauthorized_client",
-        "this client is not registered here, so nobody can sign in through it",
-    )
+    Problem::new(Code::UnauthorizedClient, "this client is not registered here, so nobody can sign in through it")
 }
 
 /// `POST /auth/token`: the same, with the member `error` that RFC 6749 (5.2) requires.
 pub(super) async fn token() -> Problem {
-    let code = "invalid_client";
-    Problem::unauthenticated(code, "this program is not registered here").with("error", code)
+    Problem::new(Code::InvalidClient, "this program is not registered here").with("error", Code::InvalidClient.as_str())
 }

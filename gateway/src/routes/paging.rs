@@ -1,7 +1,7 @@
 //! Pages of lists that are read as a whole, since a house has few of these things.
 
-use crate::error::Problem;
-use crate::extract::Query;
+use crate::http::extract::Query;
+use crate::http::problem::Problem;
 
 /// The longest page.
 const LIMIT_MAX: usize = 1_000;

@@ -1,84 +1,81 @@
-//! Sales, guests and blocked seats, as JSON and as files for a spreadsheet.
+//! Figures, sales and guests, as JSON and as files for a spreadsheet.
 
-use super::json;
-use crate::app::App;
-use crate::desk::Guests;
-use crate::error::Problem;
-use crate::extract::{Id, Query};
-use crate::pages::ReaderLanguage;
-use crate::spreadsheet::{Kind, Table};
+use crate::desk::{Desk, Guests};
+use crate::ground::spreadsheet::{Kind, Table};
+use crate::http::answers::json;
+use crate::http::extract::{Id, Query};
+use crate::http::language::ReaderLanguage;
+use crate::http::problem::Problem;
 use crate::tokens::Caller;
-use crate::wire::MoneyBody;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
-use serde::Serialize;
 use std::sync::Arc;
-use utoipa::ToSchema;
-use vestibule_engine::{SeatId, ShowtimeId};
+use vestibule_api::bodies::reports::{
+    CategoryReport, GuestList, GuestOfShow, LetInReport, LineReport, MoneyOfDay, PlacesInArea, ReturnedBody,
+    SaleReport, SalesBody, SoldBody,
+};
+use vestibule_api::money::MoneyBody;
+use vestibule_api::time::Time;
+use vestibule_engine::{QueueReport, ShowtimeId};
 
-/// The answer to `GET /showtimes/{id}/sales`.
-#[derive(Debug, Serialize, ToSchema)]
-pub(super) struct SalesBody<'a> {
-    items: Vec<SoldBody<'a>>,
-    /// Money that went back, or is on its way.
-    returned: Vec<ReturnedBody<'a>>,
-    /// The books: each payment and refund counts on its own day. These add up; `items` and `returned` both leave out the
-    /// price of returned seats.
-    days: Vec<MoneyOfDay>,
-}
-
-/// The money that moved on one day. Refunds that are on their way count for today.
-#[derive(Debug, Serialize, ToSchema)]
-struct MoneyOfDay {
-    #[schema(format = Date)]
-    day: String,
-    gross: MoneyBody,
-    returned: MoneyBody,
-    net: MoneyBody,
-}
-
-/// What was sold on one day, through one channel, of one category.
-#[derive(Debug, Serialize, ToSchema)]
-struct SoldBody<'a> {
-    /// On the calendar of the venue.
-    #[schema(format = Date)]
-    day: String,
-    channel: Option<&'a str>,
-    category: Option<&'a str>,
-    /// Without what was returned.
-    quantity: u64,
-    revenue: MoneyBody,
-}
-
-/// Money that goes back, by the day and the channel of the order.
-#[derive(Debug, Serialize, ToSchema)]
-struct ReturnedBody<'a> {
-    #[schema(format = Date)]
-    day: String,
-    channel: Option<&'a str>,
-    amount: MoneyBody,
+/// `GET /showtimes/{id}/report`
+pub(super) async fn figures(
+    State(desk): State<Arc<Desk>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+) -> Result<Response, Problem> {
+    let (report, calls) = futures::try_join!(desk.see_report(caller, id), desk.see_calls(id))?;
+    let now = desk.clock.now();
+    let let_in = calls.map(|calls| LetInReport {
+        last_minute: calls.in_last_minute(now),
+        since: Time(calls.since),
+        step_seconds: calls.step.0 / 1_000,
+        counts: calls.counts,
+    });
+    let categories = report.categories.iter().zip(&report.revenue).map(|(counts, &revenue)| CategoryReport {
+        category: &counts.name,
+        price: counts.price.into(),
+        available: counts.available,
+        held: counts.held,
+        sold: counts.sold,
+        blocked: counts.blocked,
+        revenue: revenue.into(),
+    });
+    let QueueReport { joined, called, claimed, done, left, missed, expired } = report.queue;
+    let body = SaleReport {
+        showtime_id: id.to_string(),
+        categories: categories.collect(),
+        orders: report.orders.iter().map(|(state, &count)| (state.as_str(), count)).collect(),
+        captured: report.captured.into(),
+        refund_due: report.refund_due.into(),
+        refunded: report.refunded.into(),
+        holds: report.holds,
+        let_in,
+        queue: LineReport { joined, called, claimed, done, left, missed, expired },
+    };
+    json(StatusCode::OK, &body)
 }
 
 /// `GET /showtimes/{id}/sales`: by day, channel and category.
 pub(super) async fn sales(
-    State(app): State<Arc<App>>,
+    State(desk): State<Arc<Desk>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     ReaderLanguage(language): ReaderLanguage,
     query: Query,
 ) -> Result<Response, Problem> {
     let kind = kind(&query)?;
-    let movements = app.see_movements(caller, id).await?;
+    let movements = desk.see_movements(caller, id).await?;
     if let Some(kind) = kind {
-        return file(&app, move || movements.table(language), kind, "sales", id).await;
+        return file(&desk, move || movements.table(language), kind, "sales", id).await;
     }
     let days = movements.by(|movement| movement.day).into_iter().map(|(day, sums)| {
         let [gross, returned, net] = movements.money(sums).map(MoneyBody::from);
         MoneyOfDay { day: day.to_string(), gross, returned, net }
     });
     let days = days.collect();
-    let sales = app.see_sales(caller, id).await?;
+    let sales = desk.see_sales(caller, id).await?;
     let categories = &sales.showtime.layout.map.categories;
     let items = sales.sold.iter().map(|sold| SoldBody {
         day: sold.day.to_string(),
@@ -95,46 +92,20 @@ pub(super) async fn sales(
     json(StatusCode::OK, &SalesBody { items: items.collect(), returned: returned.collect(), days })
 }
 
-/// The answer to `GET /showtimes/{id}/guests`.
-#[derive(Debug, Serialize, ToSchema)]
-pub(super) struct GuestList<'a> {
-    items: Vec<GuestOfShow<'a>>,
-    /// `false` where the list is cut off.
-    complete: bool,
-}
-
-/// Somebody who comes, with the places of one order.
-#[derive(Debug, Serialize, ToSchema)]
-#[serde(rename_all = "camelCase")]
-struct GuestOfShow<'a> {
-    order_id: String,
-    name: Option<&'a str>,
-    email: &'a str,
-    seats: Vec<&'a str>,
-    areas: Vec<PlacesInArea<'a>>,
-}
-
-/// Places in an area.
-#[derive(Debug, Serialize, ToSchema)]
-struct PlacesInArea<'a> {
-    area: &'a str,
-    quantity: u32,
-}
-
 /// `GET /showtimes/{id}/guests`: the guests, by name.
 pub(super) async fn guests(
-    State(app): State<Arc<App>>,
+    State(desk): State<Arc<Desk>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     ReaderLanguage(language): ReaderLanguage,
     query: Query,
 ) -> Result<Response, Problem> {
     let kind = kind(&query)?;
-    let guests = app.see_guests(caller, id).await?;
+    let guests = desk.see_guests(caller, id).await?;
     if let Some(kind) = kind {
-        return file(&app, move || guests.table(language), kind, "guests", id).await;
+        return file(&desk, move || guests.table(language), kind, "guests", id).await;
     }
-    app.reading.run(move || list(&guests)).await?
+    desk.file_work.run(move || list(&guests)).await?
 }
 
 fn list(guests: &Guests) -> Result<Response, Problem> {
@@ -149,45 +120,11 @@ fn list(guests: &Guests) -> Result<Response, Problem> {
             order_id: guest.order.to_string(),
             name: guest.name.as_deref(),
             email: &guest.email,
-            seats: labels(&guest.places.seats, layout),
+            seats: layout.labels(&guest.places.seats),
             areas: areas.collect(),
         }
     });
     json(StatusCode::OK, &GuestList { items: items.collect(), complete: guests.is_whole })
-}
-
-/// The answer to `GET /showtimes/{id}/blocks`.
-#[derive(Debug, Serialize, ToSchema)]
-pub(super) struct BlockList<'a> {
-    items: Vec<BlockBody<'a>>,
-}
-
-/// Seats that are kept back for one reason.
-#[derive(Debug, Serialize, ToSchema)]
-struct BlockBody<'a> {
-    reason: &'a str,
-    /// For whom they are kept.
-    channel: Option<&'a str>,
-    seats: Vec<&'a str>,
-}
-
-/// `GET /showtimes/{id}/blocks`
-pub(super) async fn blocks(
-    State(app): State<Arc<App>>,
-    Id(id): Id<ShowtimeId>,
-    caller: Caller,
-) -> Result<Response, Problem> {
-    let (showtime, blocks) = app.see_blocks(caller, id).await?;
-    let items = blocks.iter().map(|block| BlockBody {
-        reason: &block.reason,
-        channel: block.channel.as_deref(),
-        seats: labels(&block.seats, &showtime.layout),
-    });
-    json(StatusCode::OK, &BlockList { items: items.collect() })
-}
-
-fn labels<'a>(seats: &[SeatId], layout: &'a crate::layout::Layout) -> Vec<&'a str> {
-    seats.iter().filter_map(|&seat| layout.index.label(seat)).collect()
 }
 
 /// The format of the file that is wanted, such as `?format=csv`. `None` for JSON.
@@ -202,14 +139,14 @@ fn kind(query: &Query) -> Result<Option<Kind>, Problem> {
 
 /// Writes a file. It may take a second, so it does not run where tokens are signed: buyers wait for those.
 async fn file(
-    app: &App,
+    desk: &Desk,
     table: impl FnOnce() -> Table + Send + 'static,
     kind: Kind,
     name: &str,
     id: ShowtimeId,
 ) -> Result<Response, Problem> {
-    let now = app.clock.now();
-    let bytes = app.reading.run(move || table().write(kind, now)).await??;
+    let now = desk.clock.now();
+    let bytes = desk.file_work.run(move || table().write(kind, now)).await??;
     let name = format!("attachment; filename=\"{name}-{id}.{}\"", kind.as_str());
     let headers = [
         (header::CONTENT_TYPE, HeaderValue::from_static(kind.content_type())),

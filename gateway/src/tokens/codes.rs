@@ -4,11 +4,10 @@
 //! showtime, the channel and that time. Its key is derived from a token key, so every gateway has it. Nothing is
 //! stored, and no code can be revoked before it expires: give the seats another channel instead.
 
-use super::CHANNEL;
 use super::ring::KeyRing;
 use aws_lc_rs::constant_time::verify_slices_are_equal;
-use aws_lc_rs::hmac::{self, HMAC_SHA256};
-use vestibule_engine::{ShowtimeId, Timestamp, TokenKey};
+use aws_lc_rs::hmac;
+use vestibule_engine::{ShowtimeId, Timestamp};
 
 /// Crockford's base 32: it leaves out letters that look like others.
 const LETTERS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
@@ -17,12 +16,6 @@ const LETTERS_LEN: u32 = 24;
 /// The bits of the HMAC. The expiry is in the 30 bits above.
 const SEAL_LEN: u32 = 90;
 const MINUTE: u64 = 60_000;
-
-/// The key for codes, derived from a token key.
-pub(super) fn key_of(key: &TokenKey) -> hmac::Key {
-    let own = hmac::sign(&hmac::Key::new(HMAC_SHA256, &key.der), CHANNEL.as_bytes());
-    hmac::Key::new(HMAC_SHA256, own.as_ref())
-}
 
 fn seal(key: &hmac::Key, showtime: ShowtimeId, channel: &str, minutes: u128) -> u128 {
     let message = [&showtime.0.to_be_bytes(), &minutes.to_be_bytes()[..], channel.as_bytes()].concat();
@@ -86,7 +79,7 @@ impl KeyRing {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tokens::make_keys;
+    use crate::tokens::ring::make_keys;
 
     #[test]
     fn a_code_opens_its_channel_and_no_other() {

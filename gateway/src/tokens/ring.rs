@@ -1,9 +1,8 @@
 //! The token keys: made once for the whole cluster, stored in the directory, used to sign and to check.
 
-use super::Claims;
-use super::codes::key_of;
+use super::claims::{CHANNEL, Claims};
 use aws_lc_rs::encoding::{AsDer, Pkcs8V1Der};
-use aws_lc_rs::hmac;
+use aws_lc_rs::hmac::{self, HMAC_SHA256};
 use aws_lc_rs::rsa::KeySize;
 use aws_lc_rs::signature::{Ed25519KeyPair, KeyPair, RSA_PKCS1_SHA256, RsaKeyPair, RsaPublicKeyComponents};
 use base64::Engine;
@@ -13,6 +12,7 @@ use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use vestibule_api::hex::hex;
 use vestibule_engine::{KeyAlgorithm, Timestamp, TokenKey};
 
 /// Keys could not be made or read.
@@ -28,7 +28,7 @@ pub(crate) fn make_keys(now: Timestamp) -> Result<Vec<TokenKey>, KeyError> {
     let ed = Ed25519KeyPair::generate().map_err(failed)?;
     let ed_der = ed.to_pkcs8v1().map_err(failed)?;
     let key = |algorithm, prefix, public: &[u8], der: &[u8]| TokenKey {
-        kid: format!("{prefix}-{}", crate::hex::hex(&Sha256::digest(public)[..8])),
+        kid: format!("{prefix}-{}", hex(&Sha256::digest(public)[..8])),
         algorithm,
         der: der.to_vec(),
         created_at: now,
@@ -37,6 +37,12 @@ pub(crate) fn make_keys(now: Timestamp) -> Result<Vec<TokenKey>, KeyError> {
         key(KeyAlgorithm::Rs256, "rs", rsa.public_key().as_ref(), rsa_der.as_ref()),
         key(KeyAlgorithm::Ed25519, "ed", ed.public_key().as_ref(), ed_der.as_ref()),
     ])
+}
+
+/// The key for codes, derived from a token key.
+fn key_of(key: &TokenKey) -> hmac::Key {
+    let own = hmac::sign(&hmac::Key::new(HMAC_SHA256, &key.der), CHANNEL.as_bytes());
+    hmac::Key::new(HMAC_SHA256, own.as_ref())
 }
 
 /// All keys, parsed.

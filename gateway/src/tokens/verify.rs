@@ -1,12 +1,14 @@
 //! The one place where tokens are checked.
 
-use super::{ACCESS, ADMISSION, Caller, Claims, GUEST, Grant, KeyRing, PLACE, Role, SIGNED_IN, STAFF, Staff, TICKET};
-use crate::error::Problem;
+use super::caller::{Caller, Grant, Staff};
+use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, SIGNED_IN, STAFF, TICKET};
+use super::ring::KeyRing;
+use crate::ground::fault::TokenFault;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use serde::Deserialize;
 use std::time::Duration;
-use vestibule_engine::{KeyAlgorithm, TicketNumber, Timestamp};
+use vestibule_engine::{KeyAlgorithm, Role, TicketNumber, Timestamp};
 
 /// Longer tokens are refused, in bytes.
 const TOKEN_LEN_MAX: usize = 4_096;
@@ -15,35 +17,6 @@ pub(super) const LIFE_SECS_MAX: u64 = 400 * 24 * 60 * 60;
 
 /// How far in the future a token may have been issued: the clock of the gateway that issued it may be ahead of ours.
 const EARLY_SECS_MAX: u64 = 60;
-
-/// Why a token is refused.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub(crate) enum TokenFault {
-    #[error("the token is not a signed token of ours")]
-    Malformed,
-    #[error("the token is signed with a key that is not known here")]
-    UnknownKey,
-    #[error("the signature of the token is not valid")]
-    BadSignature,
-    #[error("the token has expired")]
-    Expired,
-    #[error("the token is not valid yet")]
-    NotYet,
-    #[error("the token is for another service")]
-    WrongAudience,
-    #[error("guests are not allowed here")]
-    Guest,
-}
-
-impl TokenFault {
-    pub(crate) fn problem(self) -> Problem {
-        match self {
-            Self::Guest => Problem::forbidden("guests_not_allowed", self.to_string()),
-            Self::Expired => Problem::unauthenticated("token_expired", self.to_string()),
-            _ => Problem::unauthenticated("invalid_token", self.to_string()),
-        }
-    }
-}
 
 /// The header has exactly these members. A token with any other, such as `jwk` or `crit`, is not one of ours.
 #[derive(Deserialize)]
@@ -129,7 +102,7 @@ fn grant(claims: &Claims, algorithm: KeyAlgorithm) -> Result<Caller, TokenFault>
     };
     let grant = match (claims.aud.as_str(), algorithm) {
         (ACCESS, KeyAlgorithm::Rs256) => {
-            let role = claims.role.as_deref().and_then(Role::parse).ok_or(TokenFault::Malformed)?;
+            let role = claims.role.as_deref().and_then(role_named).ok_or(TokenFault::Malformed)?;
             let organisation = claims.org.as_ref().map(|org| org.parse()).transpose();
             let organisation = organisation.map_err(|_| TokenFault::Malformed)?;
             if claims.showtime.is_some() || claims.ticket.is_some() || claims.position.is_some() {
@@ -160,6 +133,12 @@ fn grant(claims: &Claims, algorithm: KeyAlgorithm) -> Result<Caller, TokenFault>
         Grant::Ticket { .. } | Grant::Admission { .. } | Grant::Place { .. } => staff(&claims.jti),
     };
     Ok(Caller { user, grant, is_guest, staff, by_cookie: false })
+}
+
+fn role_named(name: &str) -> Option<Role> {
+    [Role::Guest, Role::Customer, Role::Staff, Role::Organizer, Role::Admin]
+        .into_iter()
+        .find(|role| role.as_str() == name)
 }
 
 /// The house for which the owner of a token works, from its `jti`.

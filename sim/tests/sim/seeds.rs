@@ -21,19 +21,11 @@ fn one_seed_is_one_run() {
 }
 
 #[test]
-fn failed_syncs_and_a_rolling_restart_pass() {
-    assert_pass(&["failed-sync", "rolling-restart"]);
-}
-
-#[test]
 #[ignore = "long: just long"]
 fn long_every_scenario_passes() {
-    assert_pass(&SCENARIOS.iter().map(|scenario| scenario.name).collect::<Vec<_>>());
-}
-
-/// Plays scenarios, two at a time.
-fn assert_pass(names: &[&str]) {
-    let (even, odd): (Vec<_>, Vec<_>) = names.iter().copied().enumerate().partition(|(index, _)| index % 2 == 0);
+    // Two at a time.
+    let (even, odd): (Vec<_>, Vec<_>) =
+        SCENARIOS.iter().map(|scenario| scenario.name).enumerate().partition(|(index, _)| index % 2 == 0);
     let play = |half: Vec<(usize, &str)>| -> Vec<String> {
         half.into_iter().filter_map(|(_, name)| sim(&["run", "--scenario", name]).err()).collect()
     };

@@ -49,8 +49,7 @@ const EXCEPTIONS: &[(&str, &[&str])] = &[
 
 /// The OpenAPI document.
 fn described() -> Value {
-    let file = std::env::var("VESTIBULE_OPENAPI").expect("VESTIBULE_OPENAPI names a copy of /api/v1/openapi.json");
-    serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap()
+    serde_json::from_str(&vestibule_gateway::openapi().unwrap()).unwrap()
 }
 
 #[tokio::test]

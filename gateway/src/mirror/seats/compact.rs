@@ -1,71 +1,12 @@
 //! The compact form of the seats: two bits for each seat, and changes by seat id. The live stream uses it too.
 
 use super::{AVAILABLE, BLOCKED, HELD, SOLD, STATES, Seats};
-use crate::since::history_name;
-use crate::wire::{Hex, SeatStates};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
-use utoipa::ToSchema;
-use vestibule_engine::{AreaCounts, Sequence};
-
-/// The seats of a showtime by their numbers: all states, or only what changed.
-#[derive(Serialize, ToSchema)]
-#[serde(rename_all = "camelCase")]
-pub(crate) struct CompactSeats<'a> {
-    showtime_id: String,
-    /// The version of the map that the numbers are of.
-    seat_map_version: u32,
-    /// Names the history that `sequence` counts in.
-    #[schema(value_type = Hex)]
-    history: String,
-    /// The last event that this includes.
-    #[schema(value_type = u64)]
-    sequence: Sequence,
-    /// The event since which only changes are told. `null`: everything is.
-    #[schema(value_type = Option<u64>)]
-    since: Option<Sequence>,
-    counts: Counts,
-    /// The states of all seats, base64 of two bits a seat.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
-    states: Option<String>,
-    /// In a body of changes: the ids of the changed seats, by their new state.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = BTreeMap<SeatStates, Vec<u32>>, nullable = false)]
-    changes: Option<BTreeMap<&'static str, Vec<u32>>>,
-    /// By name. With `since`, only those that changed.
-    #[schema(value_type = BTreeMap<String, Area>)]
-    areas: BTreeMap<&'a str, Area>,
-}
-
-/// How many seats are in each state.
-#[derive(Serialize, ToSchema)]
-#[schema(as = SeatCounts)]
-pub(super) struct Counts {
-    available: u32,
-    held: u32,
-    sold: u32,
-    blocked: u32,
-}
-
-/// How many places of an area are in each state.
-#[derive(Serialize, ToSchema)]
-#[schema(as = AreaCounts)]
-pub(super) struct Area {
-    capacity: u32,
-    available: u32,
-    held: u32,
-    sold: u32,
-}
-
-impl From<&AreaCounts> for Area {
-    fn from(counts: &AreaCounts) -> Self {
-        let AreaCounts { capacity, held, sold } = *counts;
-        Self { capacity, available: counts.available(), held, sold }
-    }
-}
+use vestibule_api::bodies::seats::{CompactSeats, SeatCounts};
+use vestibule_api::since::history_name;
+use vestibule_engine::Sequence;
 
 impl Seats {
     pub(super) fn write_all_compact(&self) -> String {
@@ -99,7 +40,7 @@ impl Seats {
             // A client that knows a later sequence from another gateway must not get an earlier one.
             sequence: self.sequence.max(since.unwrap_or(0)),
             since,
-            counts: Counts {
+            counts: SeatCounts {
                 available: count(AVAILABLE),
                 held: count(HELD),
                 sold: count(SOLD),

@@ -1,23 +1,20 @@
 //! One showtime while it sells: its figures, and the controls of its line. Changes that can be undone need no
 //! confirmation; the next page offers to undo them, and has the previous values in its address.
 
-use super::super::form::Form;
-use super::super::showtime::bill_of;
-use super::super::values::{moment, show};
-use super::super::visit::{FrameSettings, Visit, notice_of, patiently};
 use super::course::course;
-use super::figures;
+use super::figures::figures;
 use super::seen::{Field, marks, take_in};
-use crate::error::Problem;
-use crate::extract::{Id, Query};
+use crate::desk::Steering;
+use crate::http::extract::{Id, Query};
+use crate::http::problem::Problem;
+use crate::pages::form::Form;
+use crate::pages::scene::bill_of;
+use crate::pages::values::{moment, show};
+use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
 use crate::tokens::Caller;
-use crate::typed::check_lines;
 use axum::response::Response;
 use http::StatusCode;
-use vestibule_engine::{
-    AwaitOpening, CloseQueue, Method, OpenQueue, PauseQueue, QueueState, ResumeQueue, SalePatch, SetQueueMessage,
-    ShardCommand, ShowtimeId, ShowtimeView, Timestamp,
-};
+use vestibule_engine::{Method, QueueState, SalePatch, ShowtimeId, ShowtimeView, Timestamp};
 use vestibule_web::View;
 use vestibule_web::views::{Console, LineOrder, SavedField, Undo};
 
@@ -87,25 +84,25 @@ async fn draw(
     mut visit: Visit,
     Extras { undo, is_new, refused, theirs }: Extras<'_>,
 ) -> Result<Response, Problem> {
-    let app = visit.app.clone();
+    let desk = visit.desk.clone();
     visit.path = path_of(id);
-    let (_, showtime) = patiently(|| app.own_showtime(caller, id)).await?;
-    let bill = bill_of(&app, &showtime).await;
+    let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
+    let bill = bill_of(&desk, &showtime).await;
     // Read from the leader: organisers who control a sale need current figures.
     let status = patiently(|| showtime.status_now()).await?;
-    let figures = patiently(|| figures(&app, caller, &showtime, bill.as_deref(), &status)).await?;
+    let figures = patiently(|| figures(&desk, caller, &showtime, bill.as_deref(), &status)).await?;
     // If this fails, only the curve of admissions is missing.
-    let calls = app.backend.calls(id).await.ok().flatten();
+    let calls = desk.see_calls(id).await.ok().flatten();
     let zone = bill.as_deref().and_then(|bill| bill.zone(showtime.info.venue));
     // If this fails, the page has no curves, but figures and controls.
-    let course = course(&app, &showtime, &status, &figures, calls.as_ref(), zone).await.ok().flatten();
+    let course = course(&desk, &showtime, &status, &figures, calls.as_ref(), zone).await.ok().flatten();
     let venue = (showtime.layout.index.seat_count() > 0).then(|| showtime.info.venue.to_string());
-    let let_in = calls.map_or(0, |calls| calls.in_last_minute(app.clock.now()));
+    let let_in = calls.map_or(0, |calls| calls.in_last_minute(desk.clock.now()));
     let (pace, message) = fields(&status.view);
     let seen = marks(&pace.into_iter().chain(message).collect::<Vec<_>>());
     let (theirs, form) = theirs.unzip();
     let typed = |name: &str| form.filter(|form| form.has(name)).map(|form| form.text(name).to_owned());
-    let successor = app.backend.succession(id).await.ok().and_then(|(_, successor)| successor);
+    let successor = desk.see_succession(id).await.ok().and_then(|(_, successor)| successor);
     let view = View::Console(Console {
         show: show(&showtime, bill.as_deref()),
         // In the first second after the opening, slightly more are admitted than the rate allows for a minute.
@@ -115,7 +112,7 @@ async fn draw(
         venue,
         message: typed("text").unwrap_or_else(|| status.view.message.clone().unwrap_or_default()),
         opens_for_good: status.view.sale.method == Method::Draw,
-        early: early(&status.view, app.clock.now()).flatten().map(|at| moment(at, zone)),
+        early: early(&status.view, desk.clock.now()).flatten().map(|at| moment(at, zone)),
         undo,
         is_new,
     });
@@ -128,7 +125,7 @@ async fn draw(
         (None, None) => StatusCode::OK,
     };
     let settings = FrameSettings {
-        house: app.house_name(showtime.info.organisation).await,
+        heading: desk.house_name(showtime.info.organisation).await,
         notice: refused.as_ref().and_then(notice_of),
         ..FrameSettings::default()
     };
@@ -178,27 +175,27 @@ pub(crate) async fn steer(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let app = visit.app.clone();
+    let desk = visit.desk.clone();
     let given =
         order(form.text("order")).ok_or_else(|| Problem::malformed("order: pause, resume, open, close or wait"))?;
-    let command = match given {
-        LineOrder::Pause => ShardCommand::PauseQueue(PauseQueue { showtime: id }),
-        LineOrder::Resume => ShardCommand::ResumeQueue(ResumeQueue { showtime: id }),
-        LineOrder::Open => ShardCommand::OpenQueue(OpenQueue { showtime: id }),
-        LineOrder::Close => ShardCommand::CloseQueue(CloseQueue { showtime: id }),
-        LineOrder::Wait => ShardCommand::AwaitOpening(AwaitOpening { showtime: id }),
+    let steering = match given {
+        LineOrder::Pause => Steering::Pause,
+        LineOrder::Resume => Steering::Resume,
+        LineOrder::Open => Steering::Open,
+        LineOrder::Close => Steering::Close,
+        LineOrder::Wait => Steering::Wait,
     };
-    let (_, showtime) = patiently(|| app.own_showtime(caller, id)).await?;
+    let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
     let before = patiently(|| showtime.status_now()).await?.view.state;
     if !is_as_shown(&form, given, before) {
         // A colleague has ended the sale, or opened it: this order was meant for another state.
         return draw(id, caller, visit, Extras { theirs: Some((Vec::new(), &form)), ..Extras::default() }).await;
     }
-    match patiently(|| app.steer(caller, id, &form.key, command.clone())).await {
+    match patiently(|| desk.steer(caller, id, &form.key, steering.clone())).await {
         Ok(status) => {
             let mut undo = vec![("did", given.as_str())];
             if given == LineOrder::Open && before != QueueState::Closed {
-                match early(&status.value.view, app.clock.now()) {
+                match early(&status.value.view, desk.clock.now()) {
                     Some(_) => undo.push(("back", LineOrder::Wait.as_str())),
                     // A draw is final, so its opening cannot be undone.
                     None => undo.clear(),
@@ -217,8 +214,8 @@ pub(crate) async fn set_pace(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let app = visit.app.clone();
-    let (_, showtime) = patiently(|| app.own_showtime(caller, id)).await?;
+    let desk = visit.desk.clone();
+    let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
     let view = patiently(|| showtime.status_now()).await?.view;
     let before = view.sale.admission;
     let mut both = form.clone();
@@ -232,7 +229,7 @@ pub(crate) async fn set_pace(
     if !theirs.is_empty() && wanted != (Some(before.rate_per_minute), Some(before.active_max)) {
         return draw(id, caller, visit, Extras { theirs: Some((theirs, &both)), ..Extras::default() }).await;
     }
-    match patiently(|| app.change_sale(caller, id, &form.key, patch.clone())).await {
+    match patiently(|| desk.change_sale(caller, id, &form.key, patch.clone())).await {
         Ok(sale) => {
             let (rate, inside) = (before.rate_per_minute.to_string(), before.active_max.to_string());
             done(visit, &form, id, sale.index, &[("did", "pace"), ("rate", &rate), ("inside", &inside)])
@@ -248,22 +245,18 @@ pub(crate) async fn tell(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let app = visit.app.clone();
+    let desk = visit.desk.clone();
     // Forms send a line break as two characters.
     let text = form.text("text").replace("\r\n", "\n");
-    let (_, showtime) = patiently(|| app.own_showtime(caller, id)).await?;
+    let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
     let view = patiently(|| showtime.status_now()).await?.view;
     let before = view.message.clone().unwrap_or_default();
     let theirs = take_in(fields(&view).1, &mut form.clone());
     if !theirs.is_empty() {
         return draw(id, caller, visit, Extras { theirs: Some((theirs, &form)), ..Extras::default() }).await;
     }
-    let command = SetQueueMessage { showtime: id, text: Some(text.clone()).filter(|text| !text.is_empty()) };
-    let told = match check_lines("text", &text) {
-        Ok(()) => patiently(|| app.steer(caller, id, &form.key, ShardCommand::SetQueueMessage(command.clone()))).await,
-        Err(problem) => Err(problem),
-    };
-    match told {
+    let message = Steering::Message(Some(text).filter(|text| !text.is_empty()));
+    match patiently(|| desk.steer(caller, id, &form.key, message.clone())).await {
         Ok(status) => done(visit, &form, id, status.index, &[("did", "message"), ("text", &before)]),
         Err(problem) => draw(id, caller, visit, Extras::refused(problem)).await,
     }

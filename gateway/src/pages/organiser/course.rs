@@ -1,9 +1,9 @@
 //! The curves of a sale: how much was sold and how many were admitted over time, and when everything will be sold.
 
-use super::super::values::moment;
-use crate::app::App;
-use crate::error::Problem;
+use crate::desk::Desk;
+use crate::http::problem::Problem;
 use crate::mirror::{Showtime, Status};
+use crate::pages::values::moment;
 use std::sync::Arc;
 use vestibule_engine::{Calls, QueueState, Timestamp};
 use vestibule_web::views::{Course, Figures, SaleState};
@@ -21,14 +21,14 @@ const POINTS_OF_PACE: usize = 12;
 
 /// The curves of a sale; `None` before it opens.
 pub(super) async fn course(
-    app: &App,
+    desk: &Desk,
     showtime: &Arc<Showtime>,
     status: &Status,
     figures: &Figures,
     calls: Option<&Calls>,
     zone: Option<&str>,
 ) -> Result<Option<Course>, Problem> {
-    let (sale, now) = (&status.view.sale, app.clock.now());
+    let (sale, now) = (&status.view.sale, desk.clock.now());
     if matches!(status.view.state, QueueState::Scheduled | QueueState::Prequeue) {
         return Ok(None);
     }
@@ -37,7 +37,7 @@ pub(super) async fn course(
     // The record of calls begins when the line opens, or later if the group was on an older level then.
     let opened_at = calls.map(|calls| calls.since).into_iter().chain(sale.opens_at).min();
     let mut from = opened_at.map_or(until.0.saturating_sub(SPAN_BY_HAND), |opened_at| opened_at.0).min(latest);
-    let (mut sold, mut step) = sold_between(app, showtime, from, until.0).await?;
+    let (mut sold, mut step) = sold_between(desk, showtime, from, until.0).await?;
     // Narrows the range down to the first order: each pass is 48 times finer than the one before.
     for _ in 0..2 {
         let first = (0..).zip(&sold).find_map(|(point, &count)| (count > 0).then_some(point));
@@ -46,7 +46,7 @@ pub(super) async fn course(
             break;
         }
         from = begin;
-        (sold, step) = sold_between(app, showtime, from, until.0).await?;
+        (sold, step) = sold_between(desk, showtime, from, until.0).await?;
     }
     let mut sum = 0;
     for count in &mut sold {
@@ -74,11 +74,11 @@ pub(super) async fn course(
 
 /// How much was ordered between each point and the next, and the time between points. Earlier orders count for the
 /// first point.
-async fn sold_between(app: &App, showtime: &Showtime, from: u64, until: u64) -> Result<(Vec<u64>, u64), Problem> {
+async fn sold_between(desk: &Desk, showtime: &Showtime, from: u64, until: u64) -> Result<(Vec<u64>, u64), Problem> {
     let step = (until - from).div_ceil(POINTS).max(1);
     let begins = (0..=POINTS).map(|point| Timestamp(from + point * step)).collect();
     let mut sold = vec![0; POINTS as usize + 1];
-    for part in app.backend.sales(showtime.id(), begins).await?.sold {
+    for part in desk.sold_since(showtime, begins).await?.sold {
         if let Some(count) = sold.get_mut(part.day as usize) {
             *count += part.quantity;
         }

@@ -1,12 +1,11 @@
 //! The showtimes of a house, and how each sells.
 
-use super::super::values::{moment, show};
-use super::super::visit::{FrameSettings, Visit, patiently};
-use super::figures;
-use crate::app::App;
-use crate::desk::Draft;
-use crate::error::Problem;
-use crate::extract::Query;
+use super::figures::figures;
+use crate::desk::{Desk, Draft};
+use crate::http::extract::Query;
+use crate::http::problem::Problem;
+use crate::pages::values::{moment, show};
+use crate::pages::visit::{FrameSettings, Visit, patiently};
 use crate::tokens::Caller;
 use axum::response::Response;
 use futures::stream::{self, StreamExt};
@@ -25,34 +24,34 @@ const AT_ONCE: usize = 8;
 
 /// `GET /organiser`. With `?drafts=1` it lists the drafts.
 pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<Response, Problem> {
-    let app = visit.app.clone();
+    let desk = visit.desk.clone();
     let house = caller.organiser()?.organisation()?;
-    let drafts = patiently(|| app.drafts_of(house)).await?;
+    let drafts = patiently(|| desk.drafts_of(house)).await?;
     let draft_count = drafts.len() as u64;
     if query.text("drafts").is_some() {
-        let drafts = Some(draft_rows(&app, caller, drafts).await?);
-        let settings = FrameSettings { house: app.house_name(house).await, ..FrameSettings::default() };
+        let drafts = Some(draft_rows(&desk, caller, drafts).await?);
+        let settings = FrameSettings { heading: desk.house_name(house).await, ..FrameSettings::default() };
         return visit
             .page(StatusCode::OK, &View::Evenings(Evenings { draft_count, drafts, ..Evenings::default() }), settings)
             .await;
     }
     let past = query.text("past").is_some();
     let after = query.parsed("cursor").ok().flatten();
-    let (events, next) = patiently(|| app.see_events_of(house, after, EVENTS_MAX)).await?;
-    let now = app.clock.now();
+    let (events, next) = patiently(|| desk.see_events_of(house, after, EVENTS_MAX)).await?;
+    let now = desk.clock.now();
     let mut evenings = Vec::new();
     for event in events {
-        let Ok(bill) = app.on_the_bill(event).await else { continue };
+        let Ok(bill) = desk.on_the_bill(event).await else { continue };
         let wanted = bill.showtimes.iter().filter(|showtime| (showtime.starts_at <= now) == past);
         evenings.extend(wanted.map(|showtime| (showtime.showtime, showtime.starts_at, bill.clone())));
     }
     evenings.sort_by_key(|(id, starts_at, _)| (if past { Err(Reverse(*starts_at)) } else { Ok(*starts_at) }, *id));
     evenings.truncate(EVENINGS_MAX);
-    let app = &app;
+    let desk = &desk;
     let rows = stream::iter(evenings).map(|(id, _, bill)| async move {
-        let showtime = app.mirror.showtime(id).await.ok()?;
+        let showtime = desk.mirror.showtime(id).await.ok()?;
         let figures = match showtime.status().await {
-            Ok(status) => figures(app, caller, &showtime, Some(&bill), &status).await.ok(),
+            Ok(status) => figures(desk, caller, &showtime, Some(&bill), &status).await.ok(),
             Err(_) => None,
         };
         Some(Evening { show: show(&showtime, Some(&bill)), figures })
@@ -60,32 +59,32 @@ pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<R
     let rows: Vec<_> = rows.buffered(AT_ONCE).filter_map(std::future::ready).collect().await;
     let more = if past { "past=1&" } else { "" };
     let next = next.map(|next| format!("/organiser?{more}cursor={next}"));
-    let name = app.house_name(house).await;
-    let settings = FrameSettings { house: name, ..FrameSettings::default() };
+    let name = desk.house_name(house).await;
+    let settings = FrameSettings { heading: name, ..FrameSettings::default() };
     visit
         .page(StatusCode::OK, &View::Evenings(Evenings { rows, past, next, draft_count, drafts: None }), settings)
         .await
 }
 
 /// Drafts with their titles, in the time zones of their venues.
-async fn draft_rows(app: &App, caller: Caller, drafts: Vec<Draft>) -> Result<Vec<DraftRow>, Problem> {
-    let venues = app.own_venues(caller).await?;
+async fn draft_rows(desk: &Desk, caller: Caller, drafts: Vec<Draft>) -> Result<Vec<DraftRow>, Problem> {
+    let venues = desk.own_venues(caller).await?;
     let mut rows = Vec::with_capacity(drafts.len());
     for draft in drafts {
-        let zone = super::planner::zone_of(&draft.plan, &venues);
+        let zone = draft.outline.zone_among(&venues);
         let title = match draft.event {
             // The cache of events has none that have only drafts.
             Some(event) => {
-                let event = app.find_event(event, Consistency::AppliedMin(0)).await.ok().flatten();
+                let event = desk.find_event(event, Consistency::AppliedMin(0)).await.ok().flatten();
                 event.map(|event| event.details.title).unwrap_or_default()
             }
-            None => draft.plan.event.title.clone(),
+            None => draft.outline.event.title.clone(),
         };
         rows.push(DraftRow {
             draft: draft.id.to_string(),
             title,
-            starts_at: draft.plan.dates.first().map(|&at| moment(at, zone)),
-            more: draft.plan.dates.len().saturating_sub(1) as u64,
+            starts_at: draft.outline.dates.first().map(|&at| moment(at, zone)),
+            more: draft.outline.dates.len().saturating_sub(1) as u64,
             saved_at: moment(draft.changed_at, zone),
         });
     }

@@ -1,18 +1,20 @@
 //! One order, for organisers who help its buyer: its history, refunds, another address, a link to the tickets.
 
-use super::super::form::Form;
-use super::super::showtime::bill_of;
-use super::super::values::{items, moment, money, show};
-use super::super::visit::{FrameSettings, Visit, notice_of, patiently};
 use super::orders::standing;
 use super::question::{ask, refund_row};
 use super::seen::{Field, marks, take_in};
 use crate::desk::{OrderHere, Part, left_of, write_places};
-use crate::error::Problem;
-use crate::extract::{Id, Query};
+use crate::http::extract::{Id, Query};
+use crate::http::links::place_link;
+use crate::http::problem::Problem;
+use crate::pages::form::Form;
+use crate::pages::scene::bill_of;
+use crate::pages::values::{items, moment, money, show};
+use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
+use vestibule_api::Code;
 use vestibule_engine::{BUYER_LEN_MAX, Money, OrderId, OrderState, OrderView, PaymentOutcome, Places, Timestamp};
 use vestibule_web::View;
 use vestibule_web::views::{Fact, FieldProblem, Happened, HouseOrder, OrderDone, SavedField, TicketLink, Typed};
@@ -47,24 +49,24 @@ pub(crate) async fn show_one(
 /// `POST /organiser/orders/{order}/refund`: refunds the selected seats and places, or everything. The first request
 /// only shows what would be refunded, and asks for confirmation.
 pub(crate) async fn refund(Id(id): Id<OrderId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let app = visit.app.clone();
+    let desk = visit.desk.clone();
     let keeps_places = !form.text("keep").is_empty();
     let (mut index, mut refused) = (0, None);
     let parts = parts(&form);
     if parts.is_empty() {
-        refused = Some(Problem::unprocessable("nothing_chosen", "no seat was ticked"));
+        refused = Some(Problem::new(Code::NothingChosen, "no seat was ticked"));
     }
     if refused.is_none() && form.text("sure").is_empty() {
-        let plan = || app.plan_refund(caller, id, &parts, keeps_places, form.text("reason"));
+        let plan = || desk.preview_refund(caller, id, &parts, keeps_places, form.text("reason"));
         return match patiently(plan).await {
-            Ok(plan) => ask(caller, visit, &form, vec![refund_row(&app, plan).await], path_of(id)).await,
+            Ok(plan) => ask(caller, visit, &form, vec![refund_row(&desk, plan).await], path_of(id)).await,
             Err(problem) => draw(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
         };
     }
     // Each part is a refund of its own. If one is refused, the earlier ones stay, and the page shows it.
     for (number, part) in parts.into_iter().enumerate() {
         let key = form.key.step(&number.to_string());
-        let refund = || app.refund_order(caller, id, part.clone(), keeps_places, form.text("reason").to_owned(), &key);
+        let refund = || desk.refund_order(caller, id, part.clone(), keeps_places, form.text("reason").to_owned(), &key);
         match patiently(refund).await {
             Ok(done) => index = done.index,
             Err(problem) => {
@@ -103,8 +105,8 @@ pub(crate) async fn readdress(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let app = visit.app.clone();
-    let (OrderHere { order, name, .. }, _) = patiently(|| app.see_bought(caller, id)).await?;
+    let desk = visit.desk.clone();
+    let (OrderHere { order, name, .. }, _) = patiently(|| desk.see_bought(caller, id)).await?;
     let mut both = form.clone();
     let theirs = take_in(fields(&order.email, name.as_deref()), &mut both);
     let typed = |name: &str| both.text(name).to_owned();
@@ -115,7 +117,7 @@ pub(crate) async fn readdress(
     let form = both;
     // An empty name means no change, since an order may have none.
     let (email, name) = (form.text("email"), Some(form.text("name")).filter(|name| !name.is_empty()));
-    match patiently(|| app.change_buyer(caller, id, (Some(email), name), &form.key)).await {
+    match patiently(|| desk.change_buyer(caller, id, (Some(email), name), &form.key)).await {
         Ok(done) => go_on(visit, id, OrderDone::Address, done.index),
         Err(problem) => {
             let typed = Some((email.to_owned(), name.unwrap_or_default().to_owned()));
@@ -126,8 +128,9 @@ pub(crate) async fn readdress(
 
 /// `POST /organiser/orders/{order}/link`: shows the page with a link that opens the tickets.
 pub(crate) async fn link(Id(id): Id<OrderId>, caller: Caller, visit: Visit, _: Form) -> Result<Response, Problem> {
-    let app = visit.app.clone();
-    let (url, ends_at) = patiently(|| app.link_order(caller, id)).await?;
+    let desk = visit.desk.clone();
+    let grant = patiently(|| desk.share_order(caller, id)).await?;
+    let (url, ends_at) = patiently(|| place_link(&desk, grant, Some(id))).await?;
     let link = Some(TicketLink { url, ends_at: moment(ends_at, None) });
     draw(id, caller, visit, Extras { link, ..Extras::default() }).await
 }
@@ -142,16 +145,16 @@ fn go_on(visit: Visit, id: OrderId, done: OrderDone, index: u64) -> Result<Respo
 }
 
 async fn draw(id: OrderId, caller: Caller, mut visit: Visit, extras: Extras) -> Result<Response, Problem> {
-    let app = visit.app.clone();
+    let desk = visit.desk.clone();
     visit.path = path_of(id);
-    let (OrderHere { order, name, showtime }, refunded) = patiently(|| app.see_bought(caller, id)).await?;
-    let bill = bill_of(&app, &showtime).await;
+    let (OrderHere { order, name, showtime }, refunded) = patiently(|| desk.see_bought(caller, id)).await?;
+    let bill = bill_of(&desk, &showtime).await;
     let show = show(&showtime, bill.as_deref());
     let zone = show.starts_at.zone.clone();
     let at = |at: Timestamp| moment(at, zone.as_deref());
     let returned = write_places(&refunded, &showtime.layout);
     let mut history = happened(&order, returned, &at);
-    if let Some(place) = app.place_before(&order).await {
+    if let Some(place) = desk.place_before(&order).await {
         history.insert(0, Happened { what: Fact::CameIn { place }, at: None });
     }
     let link =
@@ -190,8 +193,11 @@ async fn draw(id: OrderId, caller: Caller, mut visit: Visit, extras: Extras) -> 
         None if visit.details.theirs.is_some() => StatusCode::PRECONDITION_FAILED,
         None => StatusCode::OK,
     };
-    let settings =
-        FrameSettings { house: app.house_name(showtime.info.organisation).await, notice, ..FrameSettings::default() };
+    let settings = FrameSettings {
+        heading: desk.house_name(showtime.info.organisation).await,
+        notice,
+        ..FrameSettings::default()
+    };
     visit.page(status, &View::HouseOrder(view), settings).await
 }
 

@@ -1,20 +1,21 @@
 //! The orders of a house: searched by what buyers say on the phone, and refunded several at once.
 
-use super::super::form::Form;
-use super::super::showtime::bill_of;
-use super::super::values::{moment, money, show};
-use super::super::visit::{FrameSettings, Visit, notice_of, patiently};
 use super::question::{ask, empty_row, refund_row};
-use crate::app::App;
-use crate::desk::{OnTheBill, OrderHere, OrderSearch, Part, write_places};
-use crate::error::Problem;
-use crate::extract::Query;
+use crate::desk::{Desk, OrderHere, OrderSearch, Part, write_places};
+use crate::http::extract::Query;
+use crate::http::problem::Problem;
+use crate::mirror::OnTheBill;
+use crate::pages::form::Form;
+use crate::pages::scene::bill_of;
+use crate::pages::values::{moment, money, show};
+use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
 use crate::tokens::Caller;
-use crate::wire::order_state;
 use axum::response::Response;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use http::StatusCode;
 use std::sync::Arc;
+use vestibule_api::Code;
+use vestibule_api::words::order_state;
 use vestibule_engine::{OrderId, OrderState, OrderView};
 use vestibule_web::View;
 use vestibule_web::views::{FoundOrder, FoundOrders, Outcome, Search, Standing};
@@ -35,25 +36,25 @@ pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<R
 /// `POST /organiser/orders/refunds`: asks for confirmation first. Then each order is refunded by itself, and has its
 /// own result.
 pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> Result<Response, Problem> {
-    let app = visit.app.clone();
+    let desk = visit.desk.clone();
     let typed = |name: &str| form.text(name).to_owned();
     let search = Search { q: typed("q"), showtime: typed("showtime"), state: typed("state") };
     let reason = typed("reason");
     let orders: Vec<OrderId> =
         form.all("order").iter().filter_map(|id| id.parse().ok()).take(PAGE_LEN as usize).collect();
-    let (app, form, reason) = (&app, &form, &reason);
+    let (desk, form, reason) = (&desk, &form, &reason);
     if orders.is_empty() {
         visit.path = "/organiser/orders".to_owned();
-        let refused = Problem::unprocessable("nothing_chosen", "no order was ticked");
+        let refused = Problem::new(Code::NothingChosen, "no order was ticked");
         return draw(caller, visit, search, None, Vec::new(), Some(refused)).await;
     }
     if form.text("sure").is_empty() {
         let rows = stream::iter(orders).map(async |id| {
-            let plan = || app.plan_refund(caller, id, &[Part::Whole], false, reason);
+            let plan = || desk.preview_refund(caller, id, &[Part::Whole], false, reason);
             match patiently(plan).await {
-                Ok(plan) => Ok(refund_row(app, plan).await),
-                Err(problem) if problem.status().is_server_error() => Err(problem),
-                Err(_) => Ok(empty_row(app, &patiently(|| app.see_bought(caller, id)).await?.0).await),
+                Ok(plan) => Ok(refund_row(desk, plan).await),
+                Err(problem) if problem.code().is_accident() => Err(problem),
+                Err(_) => Ok(empty_row(desk, &patiently(|| desk.see_bought(caller, id)).await?.0).await),
             }
         });
         let rows = rows.buffered(AT_ONCE).try_collect().await?;
@@ -61,9 +62,9 @@ pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> 
     }
     let outcomes = stream::iter(orders).map(async |id| {
         let key = form.key.step(&id.to_string());
-        let refund = || app.refund_order(caller, id, Part::Whole, false, reason.clone(), &key);
+        let refund = || desk.refund_order(caller, id, Part::Whole, false, reason.clone(), &key);
         let problem = patiently(refund).await.err();
-        Outcome { order: id.to_string(), problem: problem.map(|problem| problem.code().to_owned()) }
+        Outcome { order: id.to_string(), problem: problem.map(|problem| problem.code().to_string()) }
     });
     let outcomes = outcomes.buffered(AT_ONCE).collect().await;
     visit.path = "/organiser/orders".to_owned();
@@ -86,7 +87,7 @@ async fn draw(
     outcomes: Vec<Outcome>,
     refused: Option<Problem>,
 ) -> Result<Response, Problem> {
-    let app = visit.app.clone();
+    let desk = visit.desk.clone();
     let house = caller.organiser()?.organisation()?;
     let wanted = OrderSearch {
         showtime: search.showtime.parse().ok(),
@@ -95,34 +96,38 @@ async fn draw(
         limit: PAGE_LEN,
         cursor,
     };
-    let coming = patiently(|| app.showtimes_to_come(house)).await?;
-    let found = patiently(|| app.find_orders(caller, &wanted)).await?;
+    let coming = patiently(|| desk.showtimes_to_come(house)).await?;
+    let found = patiently(|| desk.find_orders(caller, &wanted)).await?;
     let mut shows = Vec::with_capacity(coming.len());
     for (id, bill) in &coming {
-        shows.extend(app.mirror.showtime(*id).await.map(|showtime| show(&showtime, Some(bill))).ok());
+        shows.extend(desk.mirror.showtime(*id).await.map(|showtime| show(&showtime, Some(bill))).ok());
     }
     // A past showtime can be chosen as well.
     if let Some(id) = wanted.showtime.filter(|id| coming.iter().all(|(other, _)| other != id))
-        && let Ok(showtime) = app.mirror.showtime(id).await
+        && let Ok(showtime) = desk.mirror.showtime(id).await
     {
-        shows.push(show(&showtime, bill_of(&app, &showtime).await.as_deref()));
+        shows.push(show(&showtime, bill_of(&desk, &showtime).await.as_deref()));
     }
     let mut rows = Vec::with_capacity(found.orders.len());
     for here in &found.orders {
-        rows.push(row(&app, here).await);
+        rows.push(row(&desk, here).await);
     }
     let next = found.next.map(|cursor| list_path(&search, Some(&cursor)));
     let view = View::FoundOrders(FoundOrders { search, shows, rows, next, outcomes });
     let status = refused.as_ref().map_or(StatusCode::OK, Problem::status);
     let notice = refused.as_ref().and_then(notice_of);
     visit
-        .page(status, &view, FrameSettings { house: app.house_name(house).await, notice, ..FrameSettings::default() })
+        .page(
+            status,
+            &view,
+            FrameSettings { heading: desk.house_name(house).await, notice, ..FrameSettings::default() },
+        )
         .await
 }
 
-async fn row(app: &App, here: &OrderHere) -> FoundOrder {
+async fn row(desk: &Desk, here: &OrderHere) -> FoundOrder {
     let OrderHere { order, name, showtime } = here;
-    let bill: Option<Arc<OnTheBill>> = bill_of(app, showtime).await;
+    let bill: Option<Arc<OnTheBill>> = bill_of(desk, showtime).await;
     let show = show(showtime, bill.as_deref());
     FoundOrder {
         order: order.order.to_string(),

@@ -1,12 +1,11 @@
 //! Asks for confirmation before a refund, since money that was sent cannot be fetched back.
 
-use super::super::form::Form;
-use super::super::showtime::bill_of;
-use super::super::values::{money, show};
-use super::super::visit::{FrameSettings, Visit};
-use crate::app::App;
-use crate::desk::{OrderHere, RefundPlan, write_places};
-use crate::error::Problem;
+use crate::desk::{Desk, OrderHere, RefundPreview, write_places};
+use crate::http::problem::Problem;
+use crate::pages::form::Form;
+use crate::pages::scene::bill_of;
+use crate::pages::values::{money, show};
+use crate::pages::visit::{FrameSettings, Visit};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -22,7 +21,7 @@ pub(super) async fn ask(
     rows: Vec<RefundRow>,
     back: String,
 ) -> Result<Response, Problem> {
-    let house = visit.app.house_name(caller.organiser()?.organisation()?).await;
+    let heading = visit.desk.house_name(caller.organiser()?.organisation()?).await;
     let action = std::mem::replace(&mut visit.path, back.clone());
     let view = RefundQuestion {
         action,
@@ -32,7 +31,7 @@ pub(super) async fn ask(
         rows,
         keeps_seats: !form.text("keep").is_empty(),
     };
-    visit.page(StatusCode::OK, &View::RefundQuestion(view), FrameSettings { house, ..FrameSettings::default() }).await
+    visit.page(StatusCode::OK, &View::RefundQuestion(view), FrameSettings { heading, ..FrameSettings::default() }).await
 }
 
 /// The sum of all amounts; `None` if there is none, or they have several currencies.
@@ -45,19 +44,19 @@ fn total(rows: &[RefundRow]) -> Option<Money> {
 }
 
 /// The refund of one order.
-pub(super) async fn refund_row(app: &App, plan: RefundPlan) -> RefundRow {
-    row(app, &plan.here, &plan.places, Some(money(plan.amount))).await
+pub(super) async fn refund_row(desk: &Desk, plan: RefundPreview) -> RefundRow {
+    row(desk, &plan.here, &plan.places, Some(money(plan.amount))).await
 }
 
 /// An order of which nothing can be refunded.
-pub(super) async fn empty_row(app: &App, here: &OrderHere) -> RefundRow {
-    row(app, here, &here.order.places, None).await
+pub(super) async fn empty_row(desk: &Desk, here: &OrderHere) -> RefundRow {
+    row(desk, here, &here.order.places, None).await
 }
 
-async fn row(app: &App, here: &OrderHere, places: &Places, amount: Option<Money>) -> RefundRow {
+async fn row(desk: &Desk, here: &OrderHere, places: &Places, amount: Option<Money>) -> RefundRow {
     let OrderHere { order, name, showtime } = here;
     RefundRow {
-        show: show(showtime, bill_of(app, showtime).await.as_deref()),
+        show: show(showtime, bill_of(desk, showtime).await.as_deref()),
         email: order.email.clone(),
         name: name.clone(),
         places: write_places(places, &showtime.layout),

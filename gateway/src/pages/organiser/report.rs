@@ -1,11 +1,11 @@
 //! The sales of a showtime by category, day and channel; and its guest list, to be printed for the door.
 
-use super::super::values::{moment, money, show};
-use super::super::visit::{FrameSettings, Visit, patiently};
-use super::plan;
+use super::seat_plan;
 use crate::desk::{Guests, Movements, Sums, quantity, write_places};
-use crate::error::Problem;
-use crate::extract::Id;
+use crate::http::extract::Id;
+use crate::http::problem::Problem;
+use crate::pages::values::{moment, money, show};
+use crate::pages::visit::{FrameSettings, Visit, patiently};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -18,12 +18,12 @@ const PRINTED_MAX: usize = 10_000;
 
 /// `GET /organiser/showtimes/{id}/report`
 pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
-    let app = visit.app.clone();
+    let desk = visit.desk.clone();
     let (movements, report) =
-        futures::try_join!(patiently(|| app.see_movements(caller, id)), patiently(|| app.see_report(caller, id)))?;
+        futures::try_join!(patiently(|| desk.see_movements(caller, id)), patiently(|| desk.see_report(caller, id)))?;
     let showtime = movements.showtime.clone();
-    let show = show(&showtime, app.on_the_bill(showtime.info.event).await.ok().as_deref());
-    visit.details.books = Some(app.reading.run(move || books(&movements)).await?);
+    let show = show(&showtime, desk.on_the_bill(showtime.info.event).await.ok().as_deref());
+    visit.details.books = Some(desk.file_work.run(move || books(&movements)).await?);
     let view = SalesReport {
         // The books take their place.
         categories: Vec::new(),
@@ -36,7 +36,7 @@ pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit
         show,
     };
     let settings =
-        FrameSettings { house: app.house_name(showtime.info.organisation).await, ..FrameSettings::default() };
+        FrameSettings { heading: desk.house_name(showtime.info.organisation).await, ..FrameSettings::default() };
     visit.page(StatusCode::OK, &View::SalesReport(view), settings).await
 }
 
@@ -65,14 +65,14 @@ fn books(movements: &Movements) -> Books {
 
 /// `GET /organiser/showtimes/{id}/guests`: the plan of the venue and the guest list.
 pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
-    let app = visit.app.clone();
+    let desk = visit.desk.clone();
     let (guests, states) =
-        futures::try_join!(patiently(|| app.see_guests(caller, id)), patiently(|| app.see_states(caller, id)))?;
-    let (now, house) = (app.clock.now(), app.house_name(guests.showtime.info.organisation).await);
+        futures::try_join!(patiently(|| desk.see_guests(caller, id)), patiently(|| desk.see_states(caller, id)))?;
+    let (now, heading) = (desk.clock.now(), desk.house_name(guests.showtime.info.organisation).await);
     // Drawing the plan and sorting the list take long, and would hold up other requests.
-    let view = app.reading.run(move || guest_list(&guests, &states, now)).await?;
-    visit.details.earlier = app.backend.succession(id).await?.0.iter().map(ToString::to_string).collect();
-    visit.page(StatusCode::OK, &View::GuestList(view), FrameSettings { house, ..FrameSettings::default() }).await
+    let view = desk.file_work.run(move || guest_list(&guests, &states, now)).await?;
+    visit.details.earlier = desk.see_succession(id).await?.0.iter().map(ToString::to_string).collect();
+    visit.page(StatusCode::OK, &View::GuestList(view), FrameSettings { heading, ..FrameSettings::default() }).await
 }
 
 fn guest_list(Guests { showtime, bill, list, is_whole }: &Guests, states: &[u8], now: Timestamp) -> GuestList {
@@ -84,7 +84,7 @@ fn guest_list(Guests { showtime, bill, list, is_whole }: &Guests, states: &[u8],
     });
     GuestList {
         show: show(showtime, bill.as_deref()),
-        plan: plan::draw(&showtime.layout, states),
+        plan: seat_plan::draw(&showtime.layout, states),
         rows: rows.collect(),
         is_cut: !is_whole || list.len() > PRINTED_MAX,
         made_at: moment(now, bill.as_deref().and_then(|bill| bill.zone(showtime.info.venue))),

@@ -1,18 +1,19 @@
 //! Seats that are blocked or reserved for a channel. Organisers choose them on the map, or write them as text.
 
-use super::super::form::Form;
-use super::super::showtime::bill_of;
-use super::super::values::{moment, show};
-use super::super::visit::{FrameSettings, Visit, notice_of, patiently};
 use super::seen::short;
-use crate::app::App;
-use crate::desk::{AreaNow, BlocksChanged, Code, Done, read_seats, write_seats};
-use crate::error::Problem;
-use crate::extract::{Id, Query};
+use crate::desk::{AreaNow, BlocksChanged, Desk, Done, MadeCode, read_seats, write_seats};
+use crate::ground::fault::out_of_bounds;
+use crate::http::extract::{Id, Query};
+use crate::http::problem::Problem;
+use crate::pages::form::Form;
+use crate::pages::scene::bill_of;
+use crate::pages::values::{moment, show};
+use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use std::collections::BTreeSet;
+use vestibule_api::Code;
 use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_engine::{BlockView, SeatId, ShowtimeId};
 use vestibule_seatlist::whole_number;
@@ -32,7 +33,7 @@ fn path_of(id: ShowtimeId) -> String {
 #[derive(Default)]
 struct Extras {
     done: Option<SeatsDone>,
-    code: Option<Code>,
+    code: Option<MadeCode>,
     typed: SeatsTyped,
     refused: Option<Problem>,
     changed: BlocksChanged,
@@ -51,7 +52,7 @@ fn mark(block: &BlockView) -> String {
 /// The blocks of these seats that the page of a form did not show, because somebody else has made or changed them since.
 /// One that is as `wanted` (reason and channel) does not count: then the form was sent twice.
 async fn unseen(
-    app: &App,
+    desk: &Desk,
     caller: Caller,
     id: ShowtimeId,
     (form, seats): (&Form, &[SeatId]),
@@ -62,7 +63,7 @@ async fn unseen(
         // The page is of an older version.
         return Ok(None);
     }
-    let (showtime, blocks) = app.see_blocks(caller, id).await?;
+    let (showtime, blocks) = desk.see_blocks(caller, id).await?;
     let is_unseen = |block: &&BlockView| {
         let is_wanted = wanted == Some((&block.reason, block.channel.as_deref()));
         !is_wanted && block.seats.iter().any(|seat| seats.contains(seat)) && !seen.contains(&mark(block).as_str())
@@ -94,24 +95,24 @@ pub(crate) async fn change(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let app = visit.app.clone();
+    let desk = visit.desk.clone();
     let text = |name: &str| form.text(name).to_owned();
     let done = if form.text("do") == "release" { SeatsDone::Released } else { SeatsDone::Kept };
     let channel = Some(text("channel")).filter(|channel| !channel.is_empty());
     let change = async || {
-        let (_, showtime) = app.own_showtime(caller, id).await?;
+        let (_, showtime) = desk.own_showtime(caller, id).await?;
         let words = form.text("words").to_owned();
-        let mut seats = app.reading.run(move || read_seats(&words, &showtime.layout)).await??;
+        let mut seats = desk.file_work.run(move || read_seats(&words, &showtime.layout)).await??;
         if seats.is_empty() {
-            return Err(Problem::unprocessable("nothing_chosen", "no seats are written").with("field", "words"));
+            return Err(Problem::new(Code::NothingChosen, "no seats are written").with("field", "words"));
         }
         let reason = text("reason");
         let wanted = (done == SeatsDone::Kept).then_some((&*reason, channel.as_deref()));
-        if let Some(theirs) = unseen(&app, caller, id, (&form, &seats), wanted).await? {
+        if let Some(theirs) = unseen(&desk, caller, id, (&form, &seats), wanted).await? {
             return Ok(Err(Extras { theirs: Some(theirs), ..Extras::default() }));
         }
         if let Some(wanted) = wanted {
-            let overlaps = app.kept_otherwise(caller, id, &seats, wanted).await?;
+            let overlaps = desk.kept_otherwise(caller, id, &seats, wanted).await?;
             match form.text("overlap") {
                 "leave" => {
                     let theirs: BTreeSet<&SeatId> = overlaps.iter().flat_map(|block| &block.seats).collect();
@@ -124,12 +125,10 @@ pub(crate) async fn change(
                 return Ok(Err(Extras::default()));
             }
         }
-        match done {
-            SeatsDone::Released => app.release_seats(caller, id, seats, &form.key).await.map(Ok),
-            SeatsDone::Kept => {
-                app.block_free_seats(caller, id, seats, (reason, channel.clone()), &form.key).await.map(Ok)
-            }
-        }
+        Ok(Ok(match done {
+            SeatsDone::Released => desk.release_seats(caller, id, seats, &form.key).await?,
+            SeatsDone::Kept => desk.block_free_seats(caller, id, seats, (reason, channel.clone()), &form.key).await?,
+        }))
     };
     let typed = |wrong| SeatsTyped { words: text("words"), reason: text("reason"), channel: text("channel"), wrong };
     match patiently(change).await {
@@ -149,16 +148,16 @@ pub(crate) async fn release(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let app = visit.app.clone();
+    let desk = visit.desk.clone();
     let release = async || {
-        let (showtime, blocks) = app.see_blocks(caller, id).await?;
+        let (showtime, blocks) = desk.see_blocks(caller, id).await?;
         let seat = showtime.layout.index.seat_id(form.text("seat"));
         let seats: Option<Vec<SeatId>> =
             seat.and_then(|seat| blocks.into_iter().map(|block| block.seats).find(|seats| seats.contains(&seat)));
         match seats {
-            Some(seats) => match unseen(&app, caller, id, (&form, &seats), None).await? {
+            Some(seats) => match unseen(&desk, caller, id, (&form, &seats), None).await? {
                 Some(theirs) => Ok(Err(theirs)),
-                None => app.release_seats(caller, id, seats, &form.key).await.map(|done| Ok(Some(done))),
+                None => Ok::<_, Problem>(Ok(Some(desk.release_seats(caller, id, seats, &form.key).await?))),
             },
             // Somebody else has released them already.
             None => Ok(Ok(None)),
@@ -179,9 +178,9 @@ pub(crate) async fn make_code(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let app = visit.app.clone();
-    let (_, showtime) = patiently(|| app.own_showtime(caller, id)).await?;
-    match patiently(|| app.make_code(&showtime, form.text("channel"), None)).await {
+    let desk = visit.desk.clone();
+    let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
+    match patiently(|| desk.make_code(&showtime, form.text("channel"), None)).await {
         Ok(code) => draw(id, caller, visit, Extras { code: Some(code), ..Extras::default() }).await,
         Err(problem) => draw(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
     }
@@ -195,28 +194,24 @@ pub(crate) async fn size_area(
     mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let app = visit.app.clone();
+    let desk = visit.desk.clone();
     let read = |name: &str| match form.text(name) {
         text if text == form.text(&format!("{name}-was")) => Ok(None),
         "" if name == "kept" => Ok(Some(0)),
-        text => whole_number(text).map(Some).ok_or_else(|| crate::typed::out_of_bounds(name, "it is no whole number")),
+        text => whole_number(text).map(Some).ok_or_else(|| out_of_bounds(name, "it is no whole number")),
     };
     let size = async || {
         let wanted = [read("capacity")?, read("kept")?];
-        let now = app.see_areas(caller, id).await?.into_iter().find(|area| area.name == form.text("area"));
+        let now = desk.see_areas(caller, id).await?.into_iter().find(|area| area.name == form.text("area"));
         let now =
             now.into_iter().flat_map(|area| [("capacity-was", area.size.capacity), ("kept-was", area.size.kept_back)]);
         let is_theirs = |((was, now), wanted): ((&str, u32), Option<u32>)| {
             wanted.is_some_and(|wanted| wanted != now) && form.text(was) != now.to_string()
         };
         if now.zip(wanted).any(is_theirs) {
-            return Err(Problem::new(
-                StatusCode::PRECONDITION_FAILED,
-                "version_mismatch",
-                "somebody else has changed the area",
-            ));
+            return Err(Problem::new(Code::VersionMismatch, "somebody else has changed the area"));
         }
-        app.size_area(caller, id, form.text("area"), wanted, &form.key).await
+        Ok(desk.size_area(caller, id, form.text("area"), wanted, &form.key).await?)
     };
     match patiently(size).await {
         Ok(done) => visit.go_on(&format!("{}?did=sized", path_of(id)), Some((id.group(), done.index)), None),
@@ -224,9 +219,9 @@ pub(crate) async fn size_area(
             // Fields that were not touched show what counts now.
             let typed = |name| if matches!(read(name), Ok(None)) { String::new() } else { form.text(name).to_owned() };
             let typed = ["area", "capacity", "kept"].map(typed);
-            visit.details.is_area_theirs = problem.code() == "version_mismatch";
+            visit.details.is_area_theirs = problem.code() == Code::VersionMismatch;
             visit.details.wrong_area =
-                Some(typed).filter(|_| matches!(problem.code(), "out_of_bounds" | "version_mismatch"));
+                Some(typed).filter(|_| matches!(problem.code(), Code::OutOfBounds | Code::VersionMismatch));
             draw(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await
         }
     }
@@ -250,15 +245,15 @@ fn go_on(visit: Visit, id: ShowtimeId, done: SeatsDone, index: u64) -> Result<Re
 }
 
 async fn draw(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: Extras) -> Result<Response, Problem> {
-    let app = visit.app.clone();
+    let desk = visit.desk.clone();
     visit.path = path_of(id);
-    let (showtime, blocks) = patiently(|| app.see_blocks(caller, id)).await?;
-    let bill = bill_of(&app, &showtime).await;
+    let (showtime, blocks) = patiently(|| desk.see_blocks(caller, id)).await?;
+    let bill = bill_of(&desk, &showtime).await;
     let show = show(&showtime, bill.as_deref());
     let zone = show.starts_at.zone.clone();
     let layout = &showtime.layout;
     // If this fails, the seats are shown with the reason alone.
-    let replaced = app.backend.succession(id).await.map(|(replaced, _)| replaced).unwrap_or_default();
+    let replaced = desk.see_succession(id).await.map(|(replaced, _)| replaced).unwrap_or_default();
     let sold_in = blocks.iter().filter(|block| block.reason == SOLD_BEFORE).filter_map(|block| {
         Some((layout.index.label(*block.seats.first()?)?.to_owned(), replaced.first()?.to_string()))
     });
@@ -279,7 +274,7 @@ async fn draw(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: Extras) 
         })
     });
     // By row, as organisers write them.
-    let taken = extras.refused.as_ref().filter(|problem| problem.code() == "seats_unavailable");
+    let taken = extras.refused.as_ref().filter(|problem| problem.code() == Code::SeatsUnavailable);
     let taken = taken.and_then(|problem| problem.member("seats")?.as_array().cloned()).unwrap_or_default();
     let taken: Vec<SeatId> = taken
         .iter()
@@ -296,7 +291,7 @@ async fn draw(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: Extras) 
     let undo = extras.changed.lifted.into_iter().map(in_words);
     visit.details.overlaps = extras.overlaps.into_iter().map(in_words).collect();
     let areas =
-        patiently(|| app.see_areas(caller, id)).await?.into_iter().map(|AreaNow { name, size, counts }| AreaPlaces {
+        patiently(|| desk.see_areas(caller, id)).await?.into_iter().map(|AreaNow { name, size, counts }| AreaPlaces {
             name,
             capacity: size.capacity,
             kept_back: size.kept_back,
@@ -330,7 +325,10 @@ async fn draw(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: Extras) 
         .as_ref()
         .filter(|_| view.typed.wrong.is_none() && view.taken.is_empty() && visit.details.wrong_area.is_none())
         .and_then(notice_of);
-    let settings =
-        FrameSettings { house: app.house_name(showtime.info.organisation).await, notice, ..FrameSettings::default() };
+    let settings = FrameSettings {
+        heading: desk.house_name(showtime.info.organisation).await,
+        notice,
+        ..FrameSettings::default()
+    };
     visit.page(status, &View::KeptSeats(view), settings).await
 }

@@ -2,10 +2,10 @@
 //! else has saved a field since, the page is shown again with their change, and keeps what was typed. Nothing is saved
 //! until the form is sent again.
 
-use super::super::form::Form;
-use crate::extract::digest;
-use crate::hex::hex;
+use crate::ground::idempotency::digest;
+use crate::pages::form::Form;
 use std::collections::BTreeMap;
+use vestibule_api::hex::hex;
 use vestibule_web::views::SavedField;
 
 /// A field of a form, as it is saved now.

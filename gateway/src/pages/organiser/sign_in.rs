@@ -1,14 +1,17 @@
 //! From a link to a session. Opening the link changes nothing, since programs open links too to show a preview. The
 //! button uses the link up, on all gateways.
 
-use super::super::form::Form;
-use super::super::visit::{FrameSettings, Visit, patiently};
-use crate::error::Problem;
-use crate::session;
-use crate::tokens::Role;
+use crate::desk::SignedIn;
+use crate::ground::fault::Fault;
+use crate::http::problem::Problem;
+use crate::http::session;
+use crate::pages::form::Form;
+use crate::pages::visit::{FrameSettings, Visit, patiently};
 use axum::extract::Path;
 use axum::response::Response;
 use http::StatusCode;
+use vestibule_api::Code;
+use vestibule_engine::Role;
 use vestibule_web::View;
 use vestibule_web::views::SignIn;
 
@@ -25,13 +28,14 @@ pub(crate) async fn explain(visit: Visit) -> Result<Response, Problem> {
 
 /// `POST /sign-in/{code}`
 pub(crate) async fn take(Path(code): Path<String>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
-    let app = visit.app.clone();
-    match patiently(|| app.sign_in(&code, &form.key)).await {
-        Ok((cookie, role)) => {
-            visit.keep(cookie);
+    let desk = visit.desk.clone();
+    match patiently(|| desk.sign_in(&code, &form.key)).await {
+        Ok(SignedIn { user, role, organisation }) => {
+            let cookie = session::organiser_cookie(&desk, user, role, organisation, desk.tokens.now_secs()).await?;
+            visit.keep(cookie.ok_or(Fault::SignInOver)?);
             visit.go_on(if role == Role::Admin { "/cluster" } else { "/organiser" }, None, None)
         }
-        Err(problem) if problem.code() == "no_such_sign_in" => {
+        Err(problem) if problem.code() == Code::NoSuchSignIn => {
             let view = View::SignIn(SignIn { code: None, over: true });
             visit.page(StatusCode::GONE, &view, FrameSettings::default()).await
         }
@@ -41,7 +45,7 @@ pub(crate) async fn take(Path(code): Path<String>, mut visit: Visit, form: Form)
 
 /// `POST /organiser/sign-out`
 pub(crate) async fn leave(mut visit: Visit, _: Form) -> Result<Response, Problem> {
-    let cookie = session::no_organiser(&visit.app.site())?;
+    let cookie = session::no_organiser(&visit.desk.site())?;
     visit.keep(cookie);
     visit.go_on("/", None, None)
 }

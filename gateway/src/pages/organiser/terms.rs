@@ -2,21 +2,23 @@
 //! for choosing and paying. The form is turned into the body of `PATCH /showtimes/{id}/sale`, so both have the same
 //! checks.
 
-use super::super::form::Form;
-use super::super::showtime::bill_of;
-use super::super::values::{moment, show};
-use super::super::visit::{FrameSettings, Visit, notice_of, patiently};
+use super::fields::{Wrongs, number, typed};
 use super::planner::clock::Clock;
-use super::planner::{Wrongs, number, typed};
 use super::seen::{Field, marks, take_in};
-use crate::error::Problem;
-use crate::extract::{Id, Query};
+use crate::desk::SaleChange;
+use crate::http::extract::{Id, Query};
+use crate::http::problem::Problem;
 use crate::mirror::{Showtime, Status};
+use crate::pages::form::Form;
+use crate::pages::scene::bill_of;
+use crate::pages::values::{moment, show};
+use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
 use crate::tokens::Caller;
-use crate::wire::{SaleInput, Time};
 use axum::response::Response;
 use http::StatusCode;
 use serde_json::{Map, Value, json};
+use vestibule_api::bodies::sale::SaleInput;
+use vestibule_api::time::Time;
 use vestibule_engine::{Method, Millis, QueueState, SEATS_PER_HOLD_MAX, ShowtimeId, Timestamp};
 use vestibule_web::View;
 use vestibule_web::views::{Fixed, SaleTerms, SavedField, Wrong};
@@ -68,15 +70,15 @@ pub(crate) async fn change(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let app = visit.app.clone();
-    let (_, showtime) = patiently(|| app.own_showtime(caller, id)).await?;
+    let desk = visit.desk.clone();
+    let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
     let status = patiently(|| showtime.status_now()).await?;
-    let bill = bill_of(&app, &showtime).await;
+    let bill = bill_of(&desk, &showtime).await;
     let clock = Clock::of(bill.as_deref().and_then(|bill| bill.zone(showtime.info.venue)));
     let mut wrong = Wrongs::new();
     let mut both = form.clone();
     let theirs = take_in(fields(&status, &clock), &mut both);
-    let body = read(&both, &showtime, &status, &clock, app.clock.now(), &mut wrong);
+    let body = read(&both, &showtime, &status, &clock, desk.clock.now(), &mut wrong);
     // If nothing else was edited, there is nothing to decide.
     let theirs = Some(theirs).filter(|theirs| !theirs.is_empty() && !body.is_empty());
     if !wrong.is_empty() || theirs.is_some() {
@@ -87,9 +89,9 @@ pub(crate) async fn change(
         return visit.go_on(&path, None, None);
     }
     let input: SaleInput = serde_json::from_value(Value::Object(body)).map_err(Problem::internal)?;
-    let changed = match input.patch(&status.view.sale) {
-        Ok(patch) => patiently(|| app.change_sale(caller, id, &form.key, patch.clone())).await,
-        Err(problem) => Err(problem),
+    let changed = match SaleChange::from(input).patch(&status.view.sale) {
+        Ok(patch) => patiently(|| desk.change_sale(caller, id, &form.key, patch.clone())).await,
+        Err(fault) => Err(fault.into()),
     };
     match changed {
         Ok(sale) => visit.go_on(&path, Some((id.group(), sale.index)), None),
@@ -110,8 +112,8 @@ pub(crate) async fn count_addresses(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (app, counts) = (visit.app.clone(), Some(form.text("count") == "yes"));
-    match patiently(|| app.change_limit_by_address(caller, id, &form.key, counts)).await {
+    let (desk, counts) = (visit.desk.clone(), Some(form.text("count") == "yes"));
+    match patiently(|| desk.change_limit_by_address(caller, id, &form.key, counts)).await {
         Ok(_) => visit.go_on(&format!("/organiser/showtimes/{id}/sale?done=1"), None, None),
         Err(problem) => draw(id, caller, visit, false, Extras { problem: Some(problem), ..Extras::default() }).await,
     }
@@ -229,11 +231,11 @@ async fn draw(
     done: bool,
     Extras { form, wrong, problem, theirs }: Extras<'_>,
 ) -> Result<Response, Problem> {
-    let app = visit.app.clone();
+    let desk = visit.desk.clone();
     visit.path = format!("/organiser/showtimes/{id}/sale");
-    let (_, showtime) = patiently(|| app.own_showtime(caller, id)).await?;
+    let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
     let status = patiently(|| showtime.status_now()).await?;
-    let bill = bill_of(&app, &showtime).await;
+    let bill = bill_of(&desk, &showtime).await;
     let zone = bill.as_deref().and_then(|bill| bill.zone(showtime.info.venue));
     let clock = Clock::of(zone);
     let (sale, now) = (&status.view.sale, terms(&status, &clock));
@@ -257,9 +259,9 @@ async fn draw(
         wrong,
         done,
     };
-    visit.details.by_address = patiently(|| app.limits_by_address(id)).await?;
+    visit.details.by_address = patiently(|| desk.limits_by_address(id)).await?;
     (visit.details.seen, visit.details.theirs) = (marks(&fields(&status, &clock)), theirs);
     let notice = problem.as_ref().filter(|_| view.wrong.is_empty()).and_then(notice_of);
-    let house = app.house_name(showtime.info.organisation).await;
-    visit.page(status_code, &View::SaleTerms(view), FrameSettings { house, notice, ..FrameSettings::default() }).await
+    let heading = desk.house_name(showtime.info.organisation).await;
+    visit.page(status_code, &View::SaleTerms(view), FrameSettings { heading, notice, ..FrameSettings::default() }).await
 }

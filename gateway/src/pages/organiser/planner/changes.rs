@@ -1,9 +1,10 @@
 //! What others have saved of a draft since a page was opened: see [`seen`](super::super::seen). The page also has the
 //! version of the draft, so that a whole draft is only published or discarded as it was shown.
 
-use super::super::super::form::Form;
-use super::super::seen::{Field, marks, take_in as take_in_fields};
-use super::{Scene, Step};
+use super::scene::Scene;
+use super::step::Step;
+use crate::pages::form::Form;
+use crate::pages::organiser::seen::{Field, marks, take_in as take_in_fields};
 use vestibule_web::views::{PlanStep, SavedField};
 
 /// The version that the page showed.
@@ -12,10 +13,10 @@ pub(super) fn version_of(form: &Form) -> Option<u64> {
 }
 
 fn fields(scene: &Scene, step: Step) -> Vec<Field> {
-    if step == Step::House {
+    if step == Step::Venue {
         // The view of this step would draw the venue, which is not needed here.
         let name = scene.layout.as_ref().map(|layout| layout.name.clone()).unwrap_or_default();
-        let venue = scene.plan.venue.map(|venue| venue.to_string()).unwrap_or_default();
+        let venue = scene.outline.venue.map(|venue| venue.to_string()).unwrap_or_default();
         return vec![Field::new("house", &venue).shown_as(name)];
     }
     match scene.view(step, None) {
@@ -39,7 +40,7 @@ fn fields(scene: &Scene, step: Step) -> Vec<Field> {
         PlanStep::Schedule(schedule) => vec![
             Field::new("method", &schedule.method),
             // A suggested opening was not saved by anybody.
-            Field::time("opens", if scene.plan.sale.opens_at.is_some() { &schedule.opens } else { "" }),
+            Field::time("opens", if scene.outline.sale.opens_at.is_some() { &schedule.opens } else { "" }),
             Field::time("joins", &schedule.joins),
             Field::time("closes", &schedule.closes),
         ],

@@ -1,6 +1,6 @@
 //! Times in form fields: local time of the venue, without a zone.
 
-use crate::zones;
+use crate::ground::zones;
 use jiff::civil::DateTime;
 use jiff::tz::{AmbiguousOffset, TimeZone, TimeZoneDatabase};
 use std::sync::LazyLock;
@@ -78,7 +78,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_time_is_by_the_clock_of_the_house() {
+    fn a_time_is_by_the_clock_of_the_venue() {
         let (vienna, utc) = (Clock::of(Some("Europe/Vienna")), Clock::of(None));
         let read = |text| vienna.read(text, "", &[]);
         let at = read("2027-07-13T19:30").unwrap();

@@ -68,7 +68,7 @@ fn has(words: &str, word: &str) -> bool {
 }
 
 /// The currency of a venue, from its country or else its time zone.
-pub(super) fn of_house(venue: Option<&VenueDetails>, zone: Option<&str>) -> Option<&'static str> {
+pub(super) fn of_venue(venue: Option<&VenueDetails>, zone: Option<&str>) -> Option<&'static str> {
     let country = venue.map(|venue| venue.country.trim().to_uppercase()).unwrap_or_default();
     let by_country = PLACES.iter().find(|(_, countries, _)| has(countries, &country));
     let by_zone = || PLACES.iter().find(|(_, _, zones)| zone.is_some_and(|zone| has(zones, zone)));
@@ -79,19 +79,19 @@ pub(super) fn of_house(venue: Option<&VenueDetails>, zone: Option<&str>) -> Opti
 mod tests {
     use super::super::clock::ZONES;
     use super::*;
-    use crate::typed::currencies;
+    use vestibule_api::money::currencies;
 
     #[test]
-    fn a_house_takes_the_money_of_its_country() {
+    fn a_venue_takes_the_money_of_its_country() {
         let (organisation, venue) = (vestibule_engine::OrganisationId(1), vestibule_engine::VenueId(1));
-        let house = |country: &str, zone: &str| {
+        let of = |country: &str, zone: &str| {
             let (name, city, country) = (String::new(), String::new(), country.to_owned());
-            of_house(Some(&VenueDetails { venue, organisation, name, city, country, time_zone: None }), Some(zone))
+            of_venue(Some(&VenueDetails { venue, organisation, name, city, country, time_zone: None }), Some(zone))
         };
-        assert_eq!(house("", "Europe/London"), Some("GBP"));
-        assert_eq!(house("ch", "Europe/London"), Some("CHF"), "the country is known");
-        assert_eq!(house("Austria", "Europe/Vienna"), Some("EUR"));
-        assert_eq!(house("", "Antarctica/Troll"), None);
+        assert_eq!(of("", "Europe/London"), Some("GBP"));
+        assert_eq!(of("ch", "Europe/London"), Some("CHF"), "the country is known");
+        assert_eq!(of("Austria", "Europe/Vienna"), Some("EUR"));
+        assert_eq!(of("", "Antarctica/Troll"), None);
         for (code, _, zones) in PLACES {
             assert!(currencies().any(|known| known == code), "{code}");
             let is_known = |zone: &&str| ZONES.iter().any(|known| known == zone);

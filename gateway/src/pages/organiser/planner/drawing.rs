@@ -115,7 +115,7 @@ mod tests {
     use vestibule_engine::plan;
 
     #[test]
-    fn a_house_is_drawn_and_what_is_wrong_with_it_is_marked() {
+    fn a_venue_is_drawn_and_what_is_wrong_with_it_is_marked() {
         let theatre = plan::theatre();
         let map = plan::import(theatre.as_bytes()).unwrap();
         let drawing = of_map(&map).unwrap();

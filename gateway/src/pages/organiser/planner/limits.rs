@@ -1,7 +1,8 @@
 //! Limits: how many seats each buyer gets, how long they may take, and how fast the line moves.
 
-use super::super::super::form::Form;
-use super::{Scene, Wrongs, number, typed};
+use super::scene::Scene;
+use crate::pages::form::Form;
+use crate::pages::organiser::fields::{Wrongs, number, typed};
 use vestibule_engine::{Method, Millis, SEATS_PER_HOLD_MAX};
 use vestibule_web::views::LimitsStep;
 
@@ -11,7 +12,7 @@ const TIMES: u64 = 11;
 
 pub(super) fn read(scene: &mut Scene, form: &Form) -> Wrongs {
     let mut wrong = Wrongs::new();
-    let sale = &mut scene.plan.sale;
+    let sale = &mut scene.outline.sale;
     let seats = number(form, "seats", SEATS_PER_HOLD_MAX, &mut wrong);
     (sale.seats_per_hold_max, sale.seats_per_buyer_max) = (seats, seats);
     let hold = u64::from(number(form, "minutes", 120, &mut wrong)) * MINUTE;
@@ -21,13 +22,13 @@ pub(super) fn read(scene: &mut Scene, form: &Form) -> Wrongs {
         sale.admission.rate_per_minute = number(form, "rate", 60_000_000, &mut wrong);
         sale.admission.active_max = number(form, "inside", 10_000_000, &mut wrong);
         sale.admission.claim_ttl = Millis(u64::from(number(form, "claim", 1_440, &mut wrong)) * MINUTE);
-        scene.plan.has_pace = true;
+        scene.outline.has_pace = true;
     }
     wrong
 }
 
 pub(super) fn view(scene: &Scene, form: Option<&Form>) -> LimitsStep {
-    let sale = &scene.plan.sale;
+    let sale = &scene.outline.sale;
     let minutes = |span: Millis| span.0.div_ceil(MINUTE).to_string();
     LimitsStep {
         seats: typed(form, "seats", || sale.seats_per_buyer_max.to_string()),

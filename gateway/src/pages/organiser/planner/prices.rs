@@ -1,10 +1,12 @@
 //! Prices. A category without one is not an error in this step: the review lists it.
 
-use super::super::super::form::Form;
-use super::super::super::values::money;
-use super::house::seats_by_category;
-use super::{Scene, Wrongs, currency, typed, zone_of};
-use crate::typed::currencies;
+use super::currency;
+use super::scene::Scene;
+use super::venue::seats_by_category;
+use crate::pages::form::Form;
+use crate::pages::organiser::fields::{Wrongs, typed};
+use crate::pages::values::money;
+use vestibule_api::money::currencies;
 use vestibule_engine::{Currency, Money, PRICE_MAX};
 use vestibule_seatlist::{Price, PriceFault};
 use vestibule_web::minor_digits;
@@ -36,9 +38,9 @@ pub(super) fn read(scene: &mut Scene, form: &Form) -> Wrongs {
         wrong.insert("currency".to_owned(), Wrong::Needed);
         return wrong;
     };
-    let plan = &mut scene.plan;
-    plan.currency = Some(currency);
-    plan.prices.clear();
+    let outline = &mut scene.outline;
+    outline.currency = Some(currency);
+    outline.prices.clear();
     for (at, category) in layout.map.categories.iter().enumerate() {
         let field = format!("price-{at}");
         let text = form.text(&field);
@@ -46,7 +48,7 @@ pub(super) fn read(scene: &mut Scene, form: &Form) -> Wrongs {
             continue;
         }
         match amount_of(text, code) {
-            Ok(amount) => drop(plan.prices.insert(category.name.clone(), Money { amount, currency })),
+            Ok(amount) => drop(outline.prices.insert(category.name.clone(), Money { amount, currency })),
             Err(fault) => drop(wrong.insert(field, fault)),
         }
     }
@@ -60,11 +62,11 @@ fn times(price: Money, seats: u64) -> Money {
 }
 
 /// The revenue if everything is sold; `None` while a category has no price.
-pub(super) fn full_house(scene: &Scene) -> Option<Money> {
+pub(super) fn sold_out_total(scene: &Scene) -> Option<Money> {
     let map = &scene.layout.as_ref()?.map;
     let mut total: Option<Money> = None;
     for (category, seats) in map.categories.iter().zip(seats_by_category(map)) {
-        let part = times(*scene.plan.prices.get(&category.name)?, seats);
+        let part = times(*scene.outline.prices.get(&category.name)?, seats);
         let sum = total.map_or(0, |total| total.amount);
         total = Some(Money { amount: sum.saturating_add(part.amount), ..part });
     }
@@ -72,18 +74,18 @@ pub(super) fn full_house(scene: &Scene) -> Option<Money> {
 }
 
 pub(super) fn view(scene: &Scene, form: Option<&Form>) -> PricesStep {
-    let plan = &scene.plan;
-    let kept = plan.currency.or_else(|| plan.prices.values().next().map(|price| price.currency));
+    let outline = &scene.outline;
+    let kept = outline.currency.or_else(|| outline.prices.values().next().map(|price| price.currency));
     let currency = typed(form, "currency", || {
-        let venue = scene.venues.iter().find(|venue| Some(venue.venue) == plan.venue);
-        let usual = || currency::of_house(venue, zone_of(plan, &scene.venues)).unwrap_or_default().to_owned();
+        let venue = scene.venues.iter().find(|venue| Some(venue.venue) == outline.venue);
+        let usual = || currency::of_venue(venue, outline.zone_among(&scene.venues)).unwrap_or_default().to_owned();
         kept.map_or_else(usual, |currency| currency.to_string())
     });
     let Some(layout) = &scene.layout else { return PricesStep { currency, ..PricesStep::default() } };
     let seats = seats_by_category(&layout.map);
     let digits = minor_digits(&currency);
     let group = |(at, (category, &seats)): (usize, (&vestibule_engine::Category, &u64))| {
-        let price = plan.prices.get(&category.name);
+        let price = outline.prices.get(&category.name);
         PriceField {
             name: category.name.clone(),
             seats,
@@ -93,7 +95,7 @@ pub(super) fn view(scene: &Scene, form: Option<&Form>) -> PricesStep {
             total: price.map(|&price| money(times(price, seats))),
         }
     };
-    let is_unpriced = |name: &&String| !plan.prices.contains_key(*name);
+    let is_unpriced = |name: &&String| !outline.prices.contains_key(*name);
     PricesStep {
         // Before this step is first saved, all prices are missing, so nothing is marked.
         missing: match kept {
@@ -105,7 +107,7 @@ pub(super) fn view(scene: &Scene, form: Option<&Form>) -> PricesStep {
             .collect(),
         groups: layout.map.categories.iter().zip(&seats).enumerate().map(group).collect(),
         seats: seats.iter().sum(),
-        total: full_house(scene).map(money),
+        total: sold_out_total(scene).map(money),
         currency,
     }
 }

@@ -1,7 +1,7 @@
 //! Questions about a file. Nothing is stored until they are answered, so the page carries the file, and sends it back.
 
-use super::super::super::form::Form;
-use crate::error::Problem;
+use crate::http::problem::Problem;
+use crate::pages::form::Form;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use flate2::Compression;

@@ -1,30 +1,32 @@
 //! All settings of the draft, how buyers will see them, and what is missing.
 
-use super::super::super::values::{moment, money};
-use super::{Scene, Step, house, prices, schedule, zone_of};
+use super::scene::Scene;
+use super::step::Step;
+use super::{prices, schedule, venue};
 use crate::desk::Gap;
+use crate::pages::values::{moment, money};
 use vestibule_web::views::{Missing, PricedGroup, ReviewStep};
 
 pub(super) fn view(scene: &Scene) -> ReviewStep {
-    let (plan, sale) = (&scene.plan, &scene.plan.sale);
-    let zone = zone_of(plan, &scene.venues);
-    let costs = plan.prices.values().copied();
+    let (outline, sale) = (&scene.outline, &scene.outline.sale);
+    let zone = outline.zone_among(&scene.venues);
+    let costs = outline.prices.values().copied();
     let span = costs.clone().min_by_key(|price| price.amount).zip(costs.max_by_key(|price| price.amount));
     let map = scene.layout.as_ref().map(|layout| &layout.map);
-    let groups = map.into_iter().flat_map(|map| map.categories.iter().zip(house::seats_by_category(map)));
+    let groups = map.into_iter().flat_map(|map| map.categories.iter().zip(venue::seats_by_category(map)));
     let groups = groups.map(|(category, seats)| PricedGroup {
         name: category.name.clone(),
         seats,
-        price: plan.prices.get(&category.name).map(|&price| money(price)),
+        price: outline.prices.get(&category.name).map(|&price| money(price)),
     });
-    let gaps = plan.gaps(scene.known.is_none(), scene.layout.as_deref(), scene.now);
+    let gaps = outline.gaps(scene.known.is_none(), scene.layout.as_deref(), scene.now);
     ReviewStep {
-        title: scene.known.clone().unwrap_or_else(|| plan.event.title.clone()),
-        dates: plan.dates.iter().map(|&date| moment(date, zone)).collect(),
-        house: house::taken(scene),
+        title: scene.known.clone().unwrap_or_else(|| outline.event.title.clone()),
+        dates: outline.dates.iter().map(|&date| moment(date, zone)).collect(),
+        house: venue::taken(scene),
         prices: span.map(|(lowest, highest)| [money(lowest), money(highest)]),
         groups: groups.collect(),
-        total: prices::full_house(scene).map(money),
+        total: prices::sold_out_total(scene).map(money),
         method: schedule::method_of(scene),
         joins_at: sale.prequeue_at.map(|at| moment(at, zone)),
         opens_at: sale.opens_at.map(|at| moment(at, zone)),
@@ -42,7 +44,7 @@ fn missing(gap: &Gap) -> Missing {
         Gap::Title => "title",
         Gap::Date => "date",
         Gap::Passed(_) => "passed",
-        Gap::House => "house",
+        Gap::Venue => "house",
         Gap::Price(_) => "price",
         Gap::OpensLate => "opens_late",
         Gap::Ended => "ended",

@@ -1,7 +1,8 @@
 //! The order in which buyers are admitted, and the times of the sale.
 
-use super::super::super::form::Form;
-use super::{Scene, Wrongs, typed, zone_of};
+use super::scene::Scene;
+use crate::pages::form::Form;
+use crate::pages::organiser::fields::{Wrongs, typed};
 use vestibule_engine::{Method, Timestamp};
 use vestibule_web::views::{ScheduleStep, Wrong};
 
@@ -16,7 +17,7 @@ const EARLY: u64 = 30 * MINUTE;
 pub(super) fn read(scene: &mut Scene, form: &Form) -> Wrongs {
     let mut wrong = Wrongs::new();
     let (clock, now) = (scene.clock(), scene.now);
-    let sale = &mut scene.plan.sale;
+    let sale = &mut scene.outline.sale;
     let mut time = |name: &str, kept: Option<Timestamp>| match form.text(name) {
         "" => None,
         text => {
@@ -36,7 +37,7 @@ pub(super) fn read(scene: &mut Scene, form: &Form) -> Wrongs {
     if sale.method == Method::Passthrough {
         sale.prequeue_at = None;
     }
-    let starts_at = scene.plan.dates.first().copied();
+    let starts_at = scene.outline.dates.first().copied();
     let is_after = |last: Option<Timestamp>| opens.zip(last).is_some_and(|(opens, last)| opens >= last);
     let faults = [
         ("opens", Wrong::Needed, opens.is_none()),
@@ -53,11 +54,11 @@ pub(super) fn read(scene: &mut Scene, form: &Form) -> Wrongs {
 }
 
 pub(super) fn view(scene: &Scene, form: Option<&Form>) -> ScheduleStep {
-    let (sale, clock) = (&scene.plan.sale, scene.clock());
+    let (sale, clock) = (&scene.outline.sale, scene.clock());
     // Suggests tomorrow at ten, if that is before the show.
     let tomorrow = clock.write(Timestamp(scene.now.0 + DAY));
     let ten = tomorrow.split_once('T').and_then(|(day, _)| clock.read(&format!("{day}T10:00"), "", &[]).ok());
-    let ten = ten.filter(|ten| scene.plan.dates.first().is_none_or(|first| ten < first));
+    let ten = ten.filter(|ten| scene.outline.dates.first().is_none_or(|first| ten < first));
     // A joining time that follows from the opening is left empty, so that it goes on following it.
     let joins = sale.prequeue_at.filter(|at| sale.opens_at.is_none_or(|opens| at.0 + EARLY != opens.0));
     let write = |at: Option<Timestamp>| at.map(|at| clock.write(at)).unwrap_or_default();
@@ -66,13 +67,13 @@ pub(super) fn view(scene: &Scene, form: Option<&Form>) -> ScheduleStep {
         joins: typed(form, "joins", || write(joins)),
         opens: typed(form, "opens", || write(sale.opens_at.or(ten))),
         closes: typed(form, "closes", || write(sale.closes_at)),
-        zone: zone_of(&scene.plan, &scene.venues).unwrap_or("UTC").to_owned(),
+        zone: scene.outline.zone_among(&scene.venues).unwrap_or("UTC").to_owned(),
     }
 }
 
 /// The method of the sale, as pages name it.
 pub(super) fn method_of(scene: &Scene) -> String {
-    match scene.plan.sale.method {
+    match scene.outline.sale.method {
         Method::Draw => "draw",
         Method::Fifo => "fifo",
         Method::Passthrough | Method::Reject => "passthrough",

@@ -1,9 +1,10 @@
 //! The event and its dates.
 
-use super::super::super::form::Form;
-use super::{Scene, Wrongs, typed};
-use crate::error::Problem;
-use crate::typed::{check_line, check_lines, check_name};
+use super::scene::Scene;
+use crate::ground::fault::Fault;
+use crate::ground::typed::{check_line, check_lines, check_name};
+use crate::pages::form::Form;
+use crate::pages::organiser::fields::{Wrongs, typed};
 use vestibule_engine::Timestamp;
 use vestibule_web::views::{ShowStep, Wrong};
 
@@ -13,10 +14,10 @@ const MORE: usize = 2;
 pub(super) fn read(scene: &mut Scene, form: &Form) -> Wrongs {
     let mut wrong = Wrongs::new();
     let (clock, now) = (scene.clock(), scene.now);
-    let plan = &mut scene.plan;
+    let outline = &mut scene.outline;
     if scene.known.is_none() {
-        let event = &mut plan.event;
-        let mut take = |name: &str, len_max: usize, check: fn(&str, &str) -> Result<(), Problem>| {
+        let event = &mut outline.event;
+        let mut take = |name: &str, len_max: usize, check: fn(&str, &str) -> Result<(), Fault>| {
             // Forms send a line break as two characters.
             let text = form.text(name).replace("\r\n", "\n");
             if text.chars().count() > len_max || check(name, &text).is_err() {
@@ -34,7 +35,8 @@ pub(super) fn read(scene: &mut Scene, form: &Form) -> Wrongs {
     }
     let times = form.all("date");
     let which = form.text("date-which");
-    let dates: Result<Vec<Timestamp>, Wrong> = times.iter().map(|text| clock.read(text, which, &plan.dates)).collect();
+    let dates: Result<Vec<Timestamp>, Wrong> =
+        times.iter().map(|text| clock.read(text, which, &outline.dates)).collect();
     let (mut dates, fault) = match dates {
         Ok(dates) if dates.is_empty() => (dates, Some(Wrong::Needed)),
         Ok(dates) => {
@@ -47,16 +49,18 @@ pub(super) fn read(scene: &mut Scene, form: &Form) -> Wrongs {
     dates.sort_unstable();
     dates.dedup();
     // The end of the sale is set relative to the first date, so it moves with it.
-    if let (Some(closes_at), Some(&before), Some(&first)) = (plan.sale.closes_at, plan.dates.first(), dates.first()) {
-        plan.sale.closes_at = Some(Timestamp((closes_at.0 + first.0).saturating_sub(before.0)));
+    if let (Some(closes_at), Some(&before), Some(&first)) =
+        (outline.sale.closes_at, outline.dates.first(), dates.first())
+    {
+        outline.sale.closes_at = Some(Timestamp((closes_at.0 + first.0).saturating_sub(before.0)));
     }
-    plan.dates = dates;
+    outline.dates = dates;
     wrong
 }
 
 pub(super) fn view(scene: &Scene, form: Option<&Form>) -> ShowStep {
-    let (event, clock) = (&scene.plan.event, scene.clock());
-    let kept = || scene.plan.dates.iter().map(|&date| clock.write(date)).collect();
+    let (event, clock) = (&scene.outline.event, scene.clock());
+    let kept = || scene.outline.dates.iter().map(|&date| clock.write(date)).collect();
     let mut dates: Vec<String> = form.map_or_else(kept, |form| form.all("date"));
     dates.extend(vec![String::new(); MORE]);
     ShowStep {

@@ -1,0 +1,24 @@
+//! Groups in which refunds have just become due.
+
+use parking_lot::Mutex;
+use std::collections::BTreeSet;
+use tokio::sync::Notify;
+use vestibule_engine::GroupId;
+
+/// Groups to visit before the next round is due.
+#[derive(Default)]
+pub(super) struct DueGroups {
+    groups: Mutex<BTreeSet<GroupId>>,
+    pub(super) added: Notify,
+}
+
+impl DueGroups {
+    pub(super) fn add(&self, group: GroupId) {
+        self.groups.lock().insert(group);
+        self.added.notify_one();
+    }
+
+    pub(super) fn take(&self) -> BTreeSet<GroupId> {
+        std::mem::take(&mut *self.groups.lock())
+    }
+}

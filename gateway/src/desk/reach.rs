@@ -1,0 +1,95 @@
+//! Which nodes this gateway reaches, and whether its clock agrees with theirs.
+
+use super::state::Desk;
+use crate::ground::fault::Fault;
+use std::collections::BTreeMap;
+use std::sync::Weak;
+use std::time::Duration;
+use vestibule_cluster::ids::NodeId;
+use vestibule_cluster::{Consistency, NodeReach};
+use vestibule_engine::{DirectoryQuery, Timestamp};
+
+/// The longest time for the readiness check, so that its response comes within a second.
+const READY_PATIENCE: Duration = Duration::from_millis(800);
+/// How often the clock is compared with those of the nodes.
+const INTERVAL: Duration = Duration::from_secs(1);
+/// How far the clock may differ from the median of the nodes', in milliseconds.
+const OFF_MS: u64 = 1_000;
+
+impl Desk {
+    /// Whether the token keys are loaded, and the directory has a leader with a majority. Gives the nodes that cannot be
+    /// reached, or why the gateway is not ready.
+    pub(crate) async fn readiness(&self) -> Result<Vec<NodeId>, String> {
+        let look = async {
+            self.tokens.ring().await?;
+            Ok::<_, Fault>(self.cluster.ask_directory(&DirectoryQuery::Groups, Consistency::Linearizable).await?)
+        };
+        match tokio::time::timeout(READY_PATIENCE, look).await {
+            Ok(Ok(_)) => Ok(self
+                .nodes_unreached()
+                .into_iter()
+                .filter_map(|(node, is_unreached)| is_unreached.then_some(node))
+                .collect()),
+            Ok(Err(fault)) => Err(fault.to_string()),
+            Err(_) => Err(self.cluster.isolation().unwrap_or_else(|| {
+                let patience = READY_PATIENCE.as_millis();
+                format!(
+                    "the directory gave no answer in {patience} ms: most of its nodes are gone, or it elects a leader"
+                )
+            })),
+        }
+    }
+
+    /// Brings the metrics up to date that are not counted as things happen.
+    pub(crate) fn measure(&self) {
+        self.mirror.measure();
+        self.metrics.groups_silent(self.cluster.groups_silent());
+        self.metrics.nodes(self.nodes_unreached().into_iter());
+        self.metrics.clock_ahead(self.clock_ahead().unwrap_or_default());
+    }
+
+    /// All nodes that this gateway has heard of, and whether each cannot be reached.
+    fn nodes_unreached(&self) -> BTreeMap<NodeId, bool> {
+        unreached(&self.cluster.nodes())
+    }
+
+    /// How many milliseconds the clock is ahead of the median of the nodes'; `None` if no node has told the time.
+    fn clock_ahead(&self) -> Option<i64> {
+        ahead(self.common_clock.uncorrected(), &self.cluster.nodes())
+    }
+}
+
+fn unreached(nodes: &[NodeReach]) -> BTreeMap<NodeId, bool> {
+    let mut unreached = BTreeMap::new();
+    for node in nodes.iter().filter(|node| node.node > 0) {
+        // A node may have several addresses. One that answers is enough.
+        *unreached.entry(node.node).or_insert(true) &= node.unreached.is_some();
+    }
+    unreached
+}
+
+fn ahead(now: Timestamp, nodes: &[NodeReach]) -> Option<i64> {
+    let theirs = nodes.iter().filter_map(|node| node.clock);
+    let mut ahead: Vec<i64> = theirs.map(|theirs| now.0.cast_signed().saturating_sub(theirs.0.cast_signed())).collect();
+    ahead.sort_unstable();
+    ahead.get(ahead.len().saturating_sub(1) / 2).copied()
+}
+
+/// Compares the clock with those of the nodes for as long as the gateway exists. Logs when it is off, and when it is
+/// right again.
+pub(crate) async fn watch_clock(desk: Weak<Desk>) {
+    let mut was_off = false;
+    loop {
+        tokio::time::sleep(INTERVAL).await;
+        let Some(desk) = desk.upgrade() else { return };
+        let Some(ahead_ms) = desk.clock_ahead() else { continue };
+        let is_off = ahead_ms.unsigned_abs() > OFF_MS;
+        desk.common_clock.correct(if is_off { ahead_ms } else { 0 });
+        if is_off && !was_off {
+            tracing::warn!(ahead_ms, "the clock of this gateway is off: repair the time service of this machine");
+        } else if was_off && !is_off {
+            tracing::warn!(ahead_ms, "the clock of this gateway is right again");
+        }
+        was_off = is_off;
+    }
+}

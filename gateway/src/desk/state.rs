@@ -1,0 +1,117 @@
+//! The desk itself: all that the use cases work with.
+
+use super::due_groups::DueGroups;
+use super::operators::Operators;
+use super::standings::Standings;
+use crate::ground::blocking::Heavy;
+use crate::ground::clock::CommonClock;
+use crate::ground::config::{GatewayConfig, HeavyWork};
+use crate::ground::metrics::Metrics;
+use crate::ground::returns::Returns;
+use crate::ground::site::Site;
+use crate::ground::streams::Streams;
+use crate::mirror::{Catalogue, Mirror, Playbill};
+use crate::payment::PaymentProvider;
+use crate::presence::Presence;
+use crate::tokens::Tokens;
+use parking_lot::RwLock;
+use std::sync::Arc;
+use tokio::sync::Semaphore;
+use vestibule_cluster::admin::Admin;
+use vestibule_cluster::seams::{Clock, IdSource};
+use vestibule_cluster::{Cluster, ClusterCalls};
+
+/// How many payments whose outcome is unknown are retried at once.
+const RETRIES_MAX: usize = 1_024;
+
+/// All that the use cases work with. The faces share one; only the use cases reach the cluster.
+pub(crate) struct Desk {
+    pub(crate) config: Arc<GatewayConfig>,
+    pub(crate) clock: Arc<dyn Clock>,
+    pub(crate) ids: Arc<dyn IdSource>,
+    pub(crate) metrics: Metrics,
+    pub(crate) tokens: Arc<Tokens>,
+    pub(crate) mirror: Arc<Mirror>,
+    pub(crate) payments: Arc<dyn PaymentProvider>,
+    pub(crate) presence: Arc<Presence>,
+    pub(crate) streams: Streams,
+    /// When those come again who are turned away.
+    pub(crate) returns: Returns,
+    /// Runs work that buyers wait for, such as signatures.
+    pub(crate) heavy: Heavy,
+    /// Reads and writes the files of organisers, one at a time: each takes seconds, and much memory.
+    pub(crate) file_work: Heavy,
+    pub(super) cluster: ClusterCalls,
+    /// The same clock, for those who correct it.
+    pub(super) common_clock: Arc<CommonClock>,
+    pub(super) catalogue: Catalogue,
+    pub(super) playbill: Playbill,
+    pub(super) standings: Standings,
+    /// Limits the payments that are retried at once.
+    pub(super) retries: Arc<Semaphore>,
+    pub(super) due_groups: DueGroups,
+    /// How operators reach the nodes, if that is set.
+    pub(super) operators: RwLock<Option<Arc<Operators>>>,
+    site: RwLock<Arc<Site>>,
+}
+
+impl Desk {
+    pub(crate) fn new(
+        config: GatewayConfig,
+        cluster: Arc<dyn Cluster>,
+        clock: Arc<dyn Clock>,
+        ids: Arc<dyn IdSource>,
+        payments: Arc<dyn PaymentProvider>,
+    ) -> Self {
+        let config = Arc::new(config);
+        let common_clock = CommonClock::new(clock);
+        let clock: Arc<dyn Clock> = common_clock.clone();
+        let metrics = Metrics::new(Arc::clone(&clock));
+        let cluster =
+            ClusterCalls::new(cluster, Arc::new(metrics.clone()), config.write_patience, config.read_patience);
+        let heavy = Heavy::new(config.heavy_work);
+        let file_work = Heavy::new(match config.heavy_work {
+            HeavyWork::Pool(_) => HeavyWork::Pool(1),
+            HeavyWork::Inline => HeavyWork::Inline,
+        });
+        let tokens =
+            Tokens::new(cluster.clone(), Arc::clone(&clock), Arc::clone(&ids), Arc::clone(&config), heavy.clone());
+        Self {
+            tokens: Arc::new(tokens),
+            mirror: Arc::new(Mirror::new(cluster.clone(), Arc::clone(&config), metrics.clone())),
+            presence: Arc::default(),
+            streams: Streams::new(&config, metrics.clone()),
+            returns: Returns::default(),
+            catalogue: Catalogue::new(cluster.clone()),
+            playbill: Playbill::default(),
+            standings: Standings::default(),
+            retries: Arc::new(Semaphore::new(RETRIES_MAX)),
+            due_groups: DueGroups::default(),
+            operators: RwLock::default(),
+            site: RwLock::default(),
+            config,
+            clock,
+            ids,
+            metrics,
+            payments,
+            heavy,
+            file_work,
+            cluster,
+            common_clock,
+        }
+    }
+
+    /// Where browsers find this gateway.
+    pub(crate) fn site(&self) -> Arc<Site> {
+        Arc::clone(&self.site.read())
+    }
+
+    pub(crate) fn set_site(&self, site: Site) {
+        *self.site.write() = Arc::new(site);
+    }
+
+    /// Sets how operators reach the nodes. `changes` is `None` if the nodes accept no changes from here.
+    pub(crate) fn set_operators(&self, reads: Admin, changes: Option<Admin>) {
+        *self.operators.write() = Some(Arc::new(Operators::new(reads, changes)));
+    }
+}

@@ -1,0 +1,108 @@
+//! Fetches rounds from the configured addresses, and from no others.
+
+use super::chain::{BadRound, Chain};
+use crate::ground::blocking::Heavy;
+use std::time::Duration;
+use vestibule_outbound::{Address, Answer, Outbound, OutboundError};
+
+/// How long one address has to answer.
+const PATIENCE: Duration = Duration::from_secs(5);
+
+/// Addresses that serve rounds by drand's HTTP interface.
+pub(crate) struct Sources {
+    urls: Vec<String>,
+    client: Outbound,
+}
+
+/// Why an address cannot be used.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("rounds of drand are fetched from https:// addresses, or http:// ones of this machine, without ? and #: {0:?}")]
+pub(crate) struct NotASource(String);
+
+/// Why a round could not be fetched from an address.
+#[derive(Debug, thiserror::Error)]
+enum FetchError {
+    #[error("it did not answer in time")]
+    TimedOut,
+    #[error(transparent)]
+    NoAnswer(#[from] OutboundError),
+    #[error("it answered {0}")]
+    Refused(u16),
+    #[error("its answer cannot be read: {0}")]
+    Unreadable(String),
+    #[error(transparent)]
+    Bad(#[from] BadRound),
+}
+
+impl Sources {
+    pub(crate) fn new(urls: &[String]) -> Result<Self, NotASource> {
+        let known = urls.iter().map(|url| base(url).ok_or_else(|| NotASource(url.clone())));
+        let urls = known.collect::<Result<Vec<_>, _>>()?;
+        Ok(Self { urls, client: Outbound::new() })
+    }
+
+    /// Whether no address is configured.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.urls.is_empty()
+    }
+
+    /// What is recorded of a round, from the first address that has it. `None` if none has it; the log says why.
+    pub(crate) async fn fetch(&self, chain: &'static Chain, round: u64, heavy: &Heavy) -> Option<Vec<u8>> {
+        for url in &self.urls {
+            let fetched = tokio::time::timeout(PATIENCE, self.ask(url, chain, round, heavy)).await;
+            match fetched.unwrap_or(Err(FetchError::TimedOut)) {
+                Ok(proof) => return Some(proof),
+                Err(error) => tracing::warn!(url, chain = chain.name, round, %error, "no round of drand from here"),
+            }
+        }
+        None
+    }
+
+    async fn ask(&self, url: &str, chain: &'static Chain, round: u64, heavy: &Heavy) -> Result<Vec<u8>, FetchError> {
+        let unreadable = |error: &dyn std::fmt::Display| FetchError::Unreadable(error.to_string());
+        let address = Address::of_operator(&format!("{url}/{}/public/{round}", chain.hash));
+        let Answer { status, body: json, .. } = self.client.get(&address.map_err(|error| unreadable(&error))?).await?;
+        if status != 200 {
+            return Err(FetchError::Refused(status));
+        }
+        let read = heavy.run(move || chain.read(round, &json)).await;
+        Ok(read.map_err(|fault| unreadable(&fault))??)
+    }
+}
+
+/// The address without a trailing slash, if a path can follow it.
+fn base(url: &str) -> Option<String> {
+    (Address::of_operator(url).is_ok() && !url.contains(['?', '@'])).then(|| url.trim_end_matches('/').to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn rounds_come_over_tls_or_from_this_machine() {
+        for good in [
+            "https://drand.example",
+            "https://drand.example:8443/v1/",
+            "http://127.0.0.1:9",
+            "http://[::1]:9/",
+            "http://localhost",
+        ] {
+            let url = base(good).unwrap_or_else(|| panic!("{good}"));
+            assert!(!url.ends_with('/') && good.starts_with(&url));
+        }
+        for bad in [
+            "",
+            "drand.example",
+            "http://drand.example",
+            "http://10.0.0.1",
+            "ftp://127.0.0.1",
+            "https://a@drand.example",
+            "https://drand.example?x",
+            "https://",
+            "http://127.0.0.1.example",
+        ] {
+            assert_eq!(base(bad), None, "{bad}");
+        }
+    }
+}

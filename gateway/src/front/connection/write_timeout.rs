@@ -1,0 +1,76 @@
+//! Ends connections whose clients stop reading.
+//!
+//! What a client does not read fills the buffers on the way to it, and then nothing more can be written. hyper waits
+//! for that without a limit, and the connection would keep its place until the gateway stops. So a write that makes no
+//! progress in time fails. A long response that makes progress does not.
+
+use std::pin::Pin;
+use std::time::Duration;
+use tokio::io::AsyncWrite;
+use tokio_io_timeout::TimeoutWriter;
+
+/// The same connection, whose writes fail after `limit` without progress.
+pub(super) fn with_write_timeout<Io: AsyncWrite>(io: Io, limit: Duration) -> Pin<Box<TimeoutWriter<Io>>> {
+    let mut io = TimeoutWriter::new(io);
+    io.set_timeout(Some(limit));
+    Box::pin(io)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::io;
+    use tokio::io::{AsyncReadExt, AsyncWriteExt, BufWriter, duplex};
+    use tokio::time::{Instant, sleep, timeout};
+
+    const LIMIT: Duration = Duration::from_secs(30);
+    /// What a test waits for, if it would wait for ever.
+    const FOR_EVER: Duration = Duration::from_secs(3_600);
+
+    /// Asserts that this failed when the limit was reached, and not before.
+    async fn times_out(write: impl Future<Output = io::Result<()>>) {
+        let start = Instant::now();
+        let error = timeout(FOR_EVER, write).await.expect("the write ends").expect_err("nobody reads");
+        assert_eq!(error.kind(), io::ErrorKind::TimedOut);
+        let waited = start.elapsed();
+        assert!(waited >= LIMIT && waited < LIMIT + Duration::from_secs(1), "after {waited:?}");
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_write_that_nobody_reads_fails() {
+        let (mut near, _far) = duplex(16);
+        near.write_all(&[0; 16]).await.expect("there is room");
+        let mut connection = with_write_timeout(near, LIMIT);
+        // Silence in which there is nothing to write does not count.
+        sleep(LIMIT * 2).await;
+        times_out(connection.write_all(&[0; 16])).await;
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_flush_or_an_end_that_nobody_reads_fails() {
+        let full = || {
+            let (near, far) = duplex(16);
+            (with_write_timeout(BufWriter::new(near), LIMIT), far)
+        };
+        let (mut connection, _far) = full();
+        connection.write_all(&[0; 64]).await.expect("there is room");
+        times_out(connection.flush()).await;
+        let (mut connection, _far) = full();
+        connection.write_all(&[0; 64]).await.expect("there is room");
+        times_out(connection.shutdown()).await;
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn whoever_takes_a_little_now_and_then_is_waited_for() {
+        let (near, mut far) = duplex(16);
+        let mut connection = with_write_timeout(near, LIMIT);
+        let reader = async {
+            for _ in 0..16 {
+                sleep(LIMIT - Duration::from_secs(1)).await;
+                far.read_exact(&mut [0; 4]).await?;
+            }
+            Ok(())
+        };
+        tokio::try_join!(connection.write_all(&[0; 64]), reader).expect("it made progress all the time");
+    }
+}

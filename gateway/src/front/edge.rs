@@ -1,0 +1,129 @@
+//! The outermost layer: every request and every response passes it.
+
+use super::head::{head_too_large, is_too_long};
+use super::limits::{Limits, limit};
+use super::request_id::{REQUEST_ID, request_id};
+use super::slots::Slots;
+use crate::desk::Desk;
+use crate::ground::metrics::Full;
+use crate::http::problem::Problem;
+use crate::pages;
+use axum::extract::{MatchedPath, Request, State};
+use axum::middleware::Next;
+use axum::response::{IntoResponse, Response};
+use futures::FutureExt;
+use http::StatusCode;
+use std::panic::AssertUnwindSafe;
+use std::sync::{Arc, LazyLock, OnceLock};
+use tokio::time::Instant;
+use tracing::Instrument;
+use vestibule_api::Code;
+use vestibule_cluster::on_behalf_of;
+
+/// The route label of requests that match no route.
+static NO_ROUTE: LazyLock<Arc<str>> = LazyLock::new(|| Arc::from("none"));
+
+/// What every request passes.
+pub(super) struct Edge {
+    pub(super) desk: Arc<Desk>,
+    /// Limits the requests of each address, if proxies were named.
+    pub(super) limits: OnceLock<Limits>,
+    /// Limits the requests under way.
+    pub(super) slots: Arc<Slots>,
+}
+
+/// Gives the request an id, a slot and a time limit; writes problems, logs and metrics.
+pub(super) async fn pass(State(edge): State<Arc<Edge>>, request: Request, next: Next) -> Response {
+    let desk = &*edge.desk;
+    let started = Instant::now();
+    let request_id = request_id(desk, request.headers());
+    let method = request.method().clone();
+    let route = request.extensions().get::<MatchedPath>().map(MatchedPath::as_str);
+    let route = route.map_or_else(|| Arc::clone(&NO_ROUTE), Arc::from);
+    let span = tracing::info_span!(
+        "request",
+        id = request_id.to_str().unwrap_or_default(),
+        %method,
+        route = &*route
+    );
+
+    // Browsers get problems as pages.
+    let reader = pages::problem::is_wanted(request.uri(), request.headers())
+        .then(|| (request.uri().clone(), request.headers().clone()));
+    let id: Arc<str> = request_id.to_str().unwrap_or_default().into();
+    let mut response = on_behalf_of(id, handle(&edge, request, next).instrument(span.clone())).await;
+
+    if let Some(problem) = response.extensions_mut().remove::<Problem>() {
+        let problem = problem.come_again(|| desk.returns.next_secs());
+        let bare = response;
+        let id = request_id.to_str().unwrap_or_default();
+        let page = reader.and_then(|(uri, headers)| pages::problem::page(desk, &problem, &uri, &headers, id));
+        response = page.unwrap_or_else(|| problem.render(id));
+        // Headers of the bare response, such as `Allow`, are kept.
+        for (name, value) in bare.headers() {
+            if !response.headers().contains_key(name) && *name != http::header::CONTENT_LENGTH {
+                response.headers_mut().insert(name, value.clone());
+            }
+        }
+    }
+    response.headers_mut().insert(REQUEST_ID, request_id);
+    let (status, took) = (response.status(), started.elapsed());
+    desk.metrics.answered(method.as_str(), &route, status.as_u16(), took);
+    let _entered = span.enter();
+    if status.is_server_error() {
+        tracing::info!(status = status.as_u16(), micros = took.as_micros() as u64, "answered");
+    } else {
+        tracing::debug!(status = status.as_u16(), micros = took.as_micros() as u64, "answered");
+    }
+    response
+}
+
+async fn handle(Edge { desk, limits, slots }: &Edge, request: Request, next: Next) -> Response {
+    if is_too_long(&request) {
+        return head_too_large().into_response();
+    }
+    let _counted = desk.metrics.in_flight();
+    let _slot = match slots.take(request.uri().path()) {
+        Ok(slot) => slot,
+        Err(full) => {
+            desk.metrics.shed(full);
+            let detail = match full {
+                Full::Gateway => "too many requests are under way",
+                Full::Share => "too many requests for this show are under way; others are still served",
+            };
+            return Problem::new(Code::Overloaded, detail).into_response();
+        }
+    };
+    let answer = AssertUnwindSafe(limit(desk, limits.get(), request, next)).catch_unwind();
+    match tokio::time::timeout(desk.config.request_timeout, answer).await {
+        Ok(Ok(response)) => plain_problem(response),
+        Ok(Err(panic)) => {
+            let what = panic.downcast_ref::<&str>().copied().map(str::to_owned);
+            let what = what.or_else(|| panic.downcast_ref::<String>().cloned());
+            Problem::internal(format!("a handler panicked: {}", what.unwrap_or_default())).into_response()
+        }
+        Err(_) => {
+            let detail = "the request took too long, and may still be carried out";
+            Problem::new(Code::OutcomeUnknown, detail).into_response()
+        }
+    }
+}
+
+/// Turns error responses that are not problems yet, such as the router's own, into problems.
+fn plain_problem(response: Response) -> Response {
+    let status = response.status();
+    let extensions = response.extensions();
+    let is_problem = extensions.get::<Problem>().is_some() || extensions.get::<pages::Page>().is_some();
+    if is_problem || !(status.is_client_error() || status.is_server_error()) {
+        return response;
+    }
+    let code = match status {
+        StatusCode::NOT_FOUND => Code::NotFound,
+        StatusCode::METHOD_NOT_ALLOWED => Code::MethodNotAllowed,
+        _ => Code::Refused,
+    };
+    let detail = status.canonical_reason().unwrap_or("refused").to_lowercase();
+    let mut problem = Problem::new(code, detail).with_status(status).into_response();
+    problem.headers_mut().extend(response.headers().clone());
+    problem
+}

@@ -1,0 +1,121 @@
+//! Limits the requests of each address.
+//!
+//! ```text
+//!   connection, X-Forwarded-For ──▶ proxies ──▶ address ──▶ spent ──▶ on to the handler, or 429
+//! ```
+//!
+//! The limit is off until [`Gateway::with_address_limit`](crate::Gateway::with_address_limit) names the proxies: behind
+//! an unknown proxy everybody would count as one address. Each gateway counts for itself.
+
+mod proxies;
+mod spent;
+
+use crate::desk::Desk;
+use crate::http::problem::Problem;
+use axum::extract::{ConnectInfo, Request};
+use axum::middleware::Next;
+use axum::response::{IntoResponse, Response};
+use http::{HeaderMap, HeaderName, HeaderValue, Method};
+pub(crate) use proxies::Proxies;
+use proxies::is_forwarded;
+use spent::{Refused, Spent};
+use std::net::{IpAddr, SocketAddr};
+use std::sync::atomic::{AtomicBool, Ordering};
+use vestibule_api::Code;
+
+/// As how many requests one counts that changes something or makes a guest.
+const CHANGE: u32 = 10;
+/// Many people may share an address, and are refused together: they are spread over so many seconds.
+const SPREAD_SECS: u128 = 10;
+/// Paths that count as nothing. A page without its styles and scripts is worse than none, and whoever looks after the
+/// gateway must always be answered.
+const FREE: [&str; 3] = ["/assets/", "/health/", "/metrics"];
+
+const RATE_LIMIT: HeaderName = HeaderName::from_static("ratelimit");
+const RATE_LIMIT_POLICY: HeaderName = HeaderName::from_static("ratelimit-policy");
+
+/// The limit for each address.
+pub(crate) struct Limits {
+    proxies: Proxies,
+    spent: Spent,
+    policy: HeaderValue,
+    has_warned: AtomicBool,
+}
+
+impl Limits {
+    /// `salt` must be unknown to others.
+    pub(crate) fn new(per_minute: u32, proxies: Proxies, salt: u64) -> Self {
+        let per_minute = per_minute.max(CHANGE);
+        let policy = quota_header(format!("\"address\";q={per_minute};w=60"));
+        Self { proxies, spent: Spent::new(per_minute, salt), policy, has_warned: AtomicBool::new(false) }
+    }
+
+    /// The address from which a request was sent. `None` if it is not known, or was named as a proxy.
+    fn sender(&self, request: &Request) -> Option<IpAddr> {
+        let ConnectInfo(peer) = request.extensions().get::<ConnectInfo<SocketAddr>>()?;
+        let sender = self.proxies.sender(peer.ip(), request.headers());
+        if sender.is_none() && !is_forwarded(request.headers()) {
+            self.warn(|| {
+                let proxy = peer.ip();
+                tracing::warn!(%proxy, "a trusted proxy does not say for whom it asks: its requests are not limited");
+            });
+        }
+        sender
+    }
+
+    /// Warns once only: whoever sends the requests could fill the log.
+    fn warn(&self, warning: impl FnOnce()) {
+        if !self.has_warned.swap(true, Ordering::Relaxed) {
+            warning();
+        }
+    }
+
+    /// Tells a client its quota (draft-ietf-httpapi-ratelimit-headers-12).
+    fn tell(&self, left: u64, headers: &mut HeaderMap) {
+        headers.insert(RATE_LIMIT_POLICY, self.policy.clone());
+        headers.insert(RATE_LIMIT, quota_header(format!("\"address\";a={left}")));
+    }
+}
+
+fn quota_header(text: String) -> HeaderValue {
+    HeaderValue::from_str(&text).expect("a name and numbers fit into a header")
+}
+
+/// As how many requests it counts.
+fn count_of(method: &Method, path: &str) -> u32 {
+    match method {
+        _ if FREE.iter().any(|free| path.starts_with(free)) => 0,
+        method if method.is_safe() => 1,
+        _ => CHANGE,
+    }
+}
+
+/// Refuses a request if its address has sent too many.
+pub(crate) async fn limit(desk: &Desk, limits: Option<&Limits>, request: Request, next: Next) -> Response {
+    let Some(limits) = limits else { return next.run(request).await };
+    let count = count_of(request.method(), request.uri().path());
+    let sender = if count == 0 { None } else { limits.sender(&request) };
+    let Some(address) = sender else { return next.run(request).await };
+    match limits.spent.take(address, count) {
+        Ok(left) => {
+            let mut response = next.run(request).await;
+            limits.tell(left, response.headers_mut());
+            response
+        }
+        Err(Refused { left, wait }) => {
+            desk.metrics.limited();
+            if is_forwarded(request.headers()) {
+                limits.warn(|| {
+                    tracing::warn!(%address, "too many requests come from an address that forwards them: if it is a proxy of \
+                         yours, name it in --trusted-proxies");
+                });
+            }
+            let secs = wait.as_secs() as u32 + 1 + (desk.ids.draw() % SPREAD_SECS) as u32;
+            let detail = "too many requests have come from this address";
+            let problem = Problem::new(Code::TooManyRequests, detail);
+            let mut response = problem.come_again(|| secs).into_response();
+            limits.tell(left, response.headers_mut());
+            response
+        }
+    }
+}

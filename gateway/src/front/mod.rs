@@ -1,0 +1,18 @@
+//! The front door: connections, what every request passes, and the [`Gateway`] that puts all floors together.
+//!
+//! `head`, `request_id`, `slots`, `limits`: what is checked of every request. `edge`: does so, and writes problems and
+//! metrics. `router`: the faces behind the edge. `gateway`: the handle of the process. `connection`: accepts connections,
+//! bounds what each may cost, and closes them without losing a response.
+
+mod connection;
+mod edge;
+mod gateway;
+mod head;
+mod limits;
+mod request_id;
+mod router;
+mod slots;
+
+pub use connection::serve;
+pub use gateway::{Gateway, GatewayError, OrganizerToken};
+pub use router::rights;

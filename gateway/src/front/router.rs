@@ -1,0 +1,36 @@
+//! All routes of all faces, behind the edge.
+
+use super::edge::{Edge, pass};
+use crate::http::problem::Problem;
+use crate::{pages, routes};
+use axum::Router;
+use axum::response::IntoResponse;
+use http::{HeaderMap, Method, Uri};
+use std::sync::Arc;
+use vestibule_api::Code;
+use vestibule_api::rights::Right;
+
+/// Everything that is served, and who may ask for it: pages, JSON calls and fixed paths.
+pub fn rights() -> Vec<Right> {
+    [pages::PAGES, routes::CALLS, routes::FIXED].concat()
+}
+
+/// All routes.
+pub(super) fn router(edge: Arc<Edge>) -> Router {
+    let desk = Arc::clone(&edge.desk);
+    Router::new()
+        .nest("/api/v1", routes::calls(&desk))
+        .merge(pages::pages(&desk))
+        .merge(routes::fixed(&desk))
+        .fallback(|uri: Uri, headers: HeaderMap| async move {
+            let nothing = || Problem::new(Code::NotFound, "there is nothing at this path").into_response();
+            pages::without_slash(&uri, &headers).unwrap_or_else(nothing)
+        })
+        .method_not_allowed_fallback(|method: Method, uri: Uri, headers: HeaderMap| async move {
+            let detail = "this path does not support this method";
+            let problem = || Problem::new(Code::MethodNotAllowed, detail).into_response();
+            pages::above_form(&method, &uri, &headers).unwrap_or_else(problem)
+        })
+        .layer(axum::middleware::from_fn_with_state(edge, pass))
+        .with_state(desk)
+}

@@ -1,0 +1,41 @@
+//! Expensive work that would hold up other requests: where it runs, and how much of it at once.
+
+use super::config::HeavyWork;
+use super::fault::Fault;
+use std::sync::Arc;
+use tokio::sync::Semaphore;
+
+/// Runs expensive work where the configuration wants it. Cheap to clone.
+#[derive(Clone)]
+pub(crate) struct Heavy {
+    /// `None` if work runs inline.
+    permits: Option<Arc<Semaphore>>,
+}
+
+impl Heavy {
+    pub(crate) fn new(config: HeavyWork) -> Self {
+        let permits = match config {
+            HeavyWork::Pool(count) => Some(Arc::new(Semaphore::new(count.clamp(1, Semaphore::MAX_PERMITS)))),
+            HeavyWork::Inline => None,
+        };
+        Self { permits }
+    }
+
+    /// Whether more work would have to wait.
+    pub(crate) fn is_busy(&self) -> bool {
+        self.permits.as_ref().is_some_and(|permits| permits.available_permits() == 0)
+    }
+
+    pub(crate) async fn run<T: Send + 'static>(&self, work: impl FnOnce() -> T + Send + 'static) -> Result<T, Fault> {
+        let Some(permits) = &self.permits else {
+            return Ok(work());
+        };
+        // The permit moves into the work, so that a caller who stops waiting does not make room for more.
+        let permit = Arc::clone(permits).acquire_owned().await.map_err(Fault::internal)?;
+        let done = tokio::task::spawn_blocking(move || {
+            let _permit = permit;
+            work()
+        });
+        done.await.map_err(Fault::internal)
+    }
+}

@@ -1,0 +1,357 @@
+//! Why a use case did not do what it was asked: one enum for everything below the faces.
+//!
+//! A fault has its facts in its fields, its reason in words as `Display`, and a [`Code`] of the public contract. What becomes of
+//! it in a response is decided in `http/problem.rs`.
+
+use std::fmt::Display;
+use vestibule_api::Code;
+use vestibule_api::time::time_text;
+use vestibule_cluster::admin::AdminError;
+use vestibule_cluster::{CallError, ProposeError};
+use vestibule_engine::{GroupId, Outcome, Refusal, SeatIndex, ShowtimeId, Timestamp};
+
+/// Why a use case did not do what it was asked.
+///
+/// `replayed` tells whether it follows from the remembered reply to an earlier command under the same key.
+#[derive(Debug, Clone, PartialEq, thiserror::Error)]
+pub(crate) enum Fault {
+    /// The engine has refused, or would. `seats` are the names of those that the refusal is about.
+    #[error("{}", in_units_of_callers(.refusal))]
+    Refused { refusal: Refusal, seats: Vec<String>, replayed: bool },
+    /// Another fault, which is about this field of the input.
+    #[error("{fault}")]
+    OfField { field: &'static str, fault: Box<Fault> },
+
+    // Who asks.
+    #[error(transparent)]
+    Token(#[from] TokenFault),
+    #[error("{0}")]
+    WrongToken(&'static str),
+    #[error("{0}")]
+    WrongRole(&'static str),
+    #[error("this belongs to another organisation")]
+    WrongOrganisation,
+    #[error("{0}")]
+    NotAdmitted(&'static str),
+    #[error("the seats of a channel are for those who have a code for it")]
+    CodeRequired,
+    #[error("this code does not exist, or has expired")]
+    NoSuchCode,
+    #[error("this link has been used, or has ended")]
+    SignInOver,
+
+    // What they ask for.
+    #[error("this needs an Idempotency-Key header, so that repeating it is safe")]
+    KeyRequired,
+    #[error("{0}")]
+    Malformed(String),
+    #[error("one request names {max} seats at most")]
+    TooManyNamed { max: usize },
+    #[error("a seat is named more than once")]
+    NamedTwice { seats: Vec<String> },
+    #[error("{} of the seats do not exist here", .seats.len())]
+    UnknownSeats { seats: Vec<String> },
+    /// A line of a text that names seats.
+    #[error("{line}: {reason}")]
+    UnreadSeats { line: String, reason: String },
+    #[error("there is no area called {area:?}")]
+    UnknownArea { area: String },
+    #[error(
+        "these seats are reserved for people who use a wheelchair and their companions: confirm the need with accessible"
+    )]
+    NeedNotStated { seats: Vec<String> },
+    #[error("there is no time zone called {name:?}; they are called like Europe/Vienna")]
+    UnknownTimeZone { name: String },
+    #[error("prices.{category}: every category needs a price")]
+    PriceMissing { category: String },
+    #[error("prices.{category}: the venue has no such category")]
+    UnknownCategory { category: String },
+    #[error("{field}: {reason}")]
+    DraftIncomplete { field: String, reason: String },
+    #[error("{0}")]
+    WrongBeacon(String),
+    #[error("the card is not known")]
+    UnknownCard,
+
+    // How things stand.
+    #[error("this ticket does not take part in a draw yet")]
+    NoReceipt,
+    #[error("only wheelchair spaces and companion seats are left: whoever needs one asks with accessible")]
+    OnlyAccessible { replayed: bool },
+    #[error("the hold has expired, was released, or was bought")]
+    HoldGone,
+    #[error("the hold does not have this seat")]
+    SeatNotHeld { seats: Vec<String>, replayed: bool },
+    #[error("the hold has no places in this area")]
+    AreaNotHeld { replayed: bool },
+    #[error("the order does not have these places")]
+    NotInOrder { replayed: bool },
+    #[error("no payment provider is set up here, so nothing that costs money can be bought")]
+    NoPaymentProvider,
+    /// A draft would open at once, while everybody was told another time, and a draw would be held among nobody.
+    #[error("{} has passed: plan another opening, or open now with openNow", time_text(*.0))]
+    OpeningPassed(Timestamp),
+    #[error(
+        "this showtime is on sale: its date, prices and venue are promised to buyers, and only its sale can be changed"
+    )]
+    AlreadyOnSale,
+    /// With the other showtimes, and when they begin.
+    #[error(
+        "the venue has another show at that time: name it in replaces if this one takes its place, or in alongside if both \
+         take place"
+    )]
+    VenueTaken(Vec<(ShowtimeId, Timestamp)>),
+    #[error("these seats were sold in {old}, which this showtime has replaced: refund them there")]
+    SoldBefore { old: ShowtimeId, seats: Vec<String> },
+    #[error("{successor} has taken the place of this showtime, and sells its seats")]
+    Replaced { successor: ShowtimeId },
+
+    // What operators ask of the nodes.
+    #[error("this gateway is not configured to manage the cluster")]
+    NoWayToNodes,
+    #[error("this gateway can view the cluster, but not change it: use `{command}`")]
+    UseCommand { command: String },
+    #[error("{0}")]
+    OnlyOperators(String),
+    #[error("{0}")]
+    NoSuchNode(String),
+    #[error("{reason}")]
+    TooFewNodes { reason: String, left: u32 },
+    #[error("{0}")]
+    NotDone(String),
+
+    // Accidents.
+    #[error(transparent)]
+    Cluster(CallError),
+    #[error("{0}")]
+    Unavailable(String),
+    #[error("the payment provider does not answer")]
+    ProviderSilent,
+    #[error("this showtime has more orders than a report can list")]
+    TooManyOrders,
+    #[error("too many streams are open here: ask every few seconds instead")]
+    TooManyStreams,
+    /// A bug of ours: see [`Fault::internal`].
+    #[error("something went wrong on our side")]
+    Internal,
+}
+
+/// Why a token is refused.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+pub(crate) enum TokenFault {
+    #[error("the token is not a signed token of ours")]
+    Malformed,
+    #[error("the token is signed with a key that is not known here")]
+    UnknownKey,
+    #[error("the signature of the token is not valid")]
+    BadSignature,
+    #[error("the token has expired")]
+    Expired,
+    #[error("the token is not valid yet")]
+    NotYet,
+    #[error("the token is for another service")]
+    WrongAudience,
+    #[error("guests are not allowed here")]
+    Guest,
+}
+
+impl Fault {
+    /// A bug of ours. The cause goes to the log, not to whoever asked.
+    pub(crate) fn internal(what: impl Display) -> Self {
+        tracing::error!(%what, "a request met a mistake of ours");
+        Self::Internal
+    }
+
+    /// A refusal of the engine. `names` turns seat ids into the names that people use.
+    pub(crate) fn refused(refusal: Refusal, names: Option<&SeatIndex>, replayed: bool) -> Self {
+        let seats = match &refusal {
+            Refusal::NoSuchSeat(seat) => std::slice::from_ref(seat),
+            Refusal::SeatsUnavailable { seats } | Refusal::LeavesOrphan { seats } => seats,
+            _ => &[],
+        };
+        let seats = seats.iter().filter_map(|&seat| names?.label(seat)).map(str::to_owned).collect();
+        Self::Refused { refusal, seats, replayed }
+    }
+
+    /// The same fault, as one of this field of the input.
+    pub(crate) fn of_field(self, field: &'static str) -> Self {
+        Self::OfField { field, fault: Box::new(self) }
+    }
+
+    /// Its code in the public contract.
+    pub(crate) fn code(&self) -> Code {
+        match self {
+            Self::Refused { refusal, .. } => Code::of(refusal),
+            Self::OfField { fault, .. } => fault.code(),
+            Self::Token(TokenFault::Guest) => Code::GuestsNotAllowed,
+            Self::Token(TokenFault::Expired) => Code::TokenExpired,
+            Self::Token(_) => Code::InvalidToken,
+            Self::WrongToken(_) => Code::WrongToken,
+            Self::WrongRole(_) => Code::WrongRole,
+            Self::WrongOrganisation => Code::WrongOrganisation,
+            Self::NotAdmitted(_) => Code::NotAdmitted,
+            Self::CodeRequired => Code::CodeRequired,
+            Self::NoSuchCode => Code::NoSuchCode,
+            Self::SignInOver => Code::NoSuchSignIn,
+            Self::KeyRequired => Code::IdempotencyKeyRequired,
+            Self::Malformed(_) => Code::MalformedRequest,
+            Self::TooManyNamed { .. } => Code::TooManySeats,
+            Self::NamedTwice { .. } => Code::SeatNamedTwice,
+            Self::UnknownSeats { .. } | Self::UnreadSeats { .. } => Code::NoSuchSeat,
+            Self::UnknownArea { .. } => Code::NoSuchArea,
+            Self::NeedNotStated { .. } => Code::NeedNotStated,
+            Self::UnknownTimeZone { .. } => Code::UnknownTimeZone,
+            Self::PriceMissing { .. } => Code::PriceMissing,
+            Self::UnknownCategory { .. } => Code::NoSuchCategory,
+            Self::DraftIncomplete { .. } => Code::DraftIncomplete,
+            Self::WrongBeacon(_) => Code::WrongBeacon,
+            Self::UnknownCard => Code::UnknownCard,
+            Self::NoReceipt => Code::NoReceipt,
+            Self::OnlyAccessible { .. } => Code::NoSeatsFit,
+            Self::HoldGone => Code::HoldGone,
+            Self::SeatNotHeld { .. } | Self::AreaNotHeld { .. } => Code::NotHeld,
+            Self::NotInOrder { .. } => Code::NotInOrder,
+            Self::NoPaymentProvider => Code::NoPaymentProvider,
+            Self::OpeningPassed(_) => Code::OpeningPassed,
+            Self::AlreadyOnSale => Code::AlreadyOnSale,
+            Self::VenueTaken(_) => Code::VenueTaken,
+            Self::SoldBefore { .. } => Code::SeatsUnavailable,
+            Self::Replaced { .. } => Code::Replaced,
+            Self::NoWayToNodes => Code::NoWayToNodes,
+            Self::UseCommand { .. } | Self::OnlyOperators(_) => Code::OnlyOperators,
+            Self::NoSuchNode(_) => Code::NoSuchNode,
+            Self::TooFewNodes { .. } => Code::TooFewNodes,
+            Self::NotDone(_) => Code::NotDone,
+            Self::Cluster(error) => code_of_call(error),
+            Self::Unavailable(_) => Code::Unavailable,
+            Self::ProviderSilent => Code::OutcomeUnknown,
+            Self::TooManyOrders => Code::AtCapacity,
+            Self::TooManyStreams => Code::TooManyStreams,
+            Self::Internal => Code::Internal,
+        }
+    }
+
+    /// Whether the request was all right, and failed on our side.
+    pub(crate) fn is_accident(&self) -> bool {
+        self.code().is_accident()
+    }
+
+    /// Whether what was named does not exist, or belongs to somebody else.
+    pub(crate) fn is_absence(&self) -> bool {
+        self.code().is_absence()
+    }
+}
+
+impl From<Refusal> for Fault {
+    fn from(refusal: Refusal) -> Self {
+        Self::refused(refusal, None, false)
+    }
+}
+
+impl From<CallError> for Fault {
+    fn from(error: CallError) -> Self {
+        match error {
+            CallError::Refused { refusal, replayed } => Self::refused(refusal, None, replayed),
+            CallError::Bug(what) => Self::internal(what),
+            error if code_of_call(&error) == Code::QueueFull => Refusal::QueueFull.into(),
+            error => Self::Cluster(error),
+        }
+    }
+}
+
+impl From<AdminError> for Fault {
+    fn from(error: AdminError) -> Self {
+        let reason = error.to_string();
+        match error {
+            AdminError::Refused(refusal) => refusal.into(),
+            AdminError::NotProposed(ProposeError::Forbidden(_)) => Self::OnlyOperators(reason),
+            AdminError::NotProposed(error) => CallError::of_command(GroupId::DIRECTORY, error).into(),
+            AdminError::NotRead(error) => CallError::from(error).into(),
+            AdminError::NoSuchNode(_) => Self::NoSuchNode(reason),
+            AdminError::TooFewNodes { left, .. } => Self::TooFewNodes { reason, left },
+            AdminError::Failed(_) => Self::NotDone(reason),
+            AdminError::Isolated(_) => Self::Unavailable(reason),
+        }
+    }
+}
+
+/// The code of a call to the cluster that failed.
+pub(crate) fn code_of_call(error: &CallError) -> Code {
+    match error {
+        CallError::Refused { refusal, .. } => Code::of(refusal),
+        CallError::Unavailable(_) => Code::Unavailable,
+        CallError::Upgrading => Code::Upgrading,
+        CallError::NoLeader(_) => Code::NoLeader,
+        CallError::Bug(_) => Code::Internal,
+        CallError::Command(group, error) => match error {
+            ProposeError::NoLeader(_) => Code::NoLeader,
+            ProposeError::Overloaded(_) => Code::Overloaded,
+            ProposeError::DiskFull(_) => Code::DiskFull,
+            ProposeError::UnknownOutcome(_) => Code::OutcomeUnknown,
+            ProposeError::TooLarge(_) => Code::CommandTooLarge,
+            ProposeError::ShortOfMemory(_) if *group == GroupId::DIRECTORY => Code::ShortOfMemory,
+            // For a buyer it is the line that is full.
+            ProposeError::ShortOfMemory(_) => Code::QueueFull,
+            ProposeError::Forbidden(_) | ProposeError::Malformed(_) => Code::Internal,
+        },
+    }
+}
+
+/// The value of a field is not allowed.
+pub(crate) fn out_of_bounds(field: &str, reason: impl Into<String>) -> Fault {
+    Refusal::out_of_bounds(field, reason).into()
+}
+
+/// An outcome that does not belong to its command.
+pub(crate) fn unexpected(outcome: &Outcome) -> Fault {
+    Fault::internal(format!("a command gave {outcome:?}"))
+}
+
+pub(crate) fn no_such_event() -> Fault {
+    Refusal::NoSuchEvent.into()
+}
+
+pub(crate) fn no_such_showtime() -> Fault {
+    Refusal::NoSuchShowtime.into()
+}
+
+pub(crate) fn no_such_ticket() -> Fault {
+    Refusal::NoSuchTicket.into()
+}
+
+pub(crate) fn no_such_hold() -> Fault {
+    Refusal::NoSuchHold.into()
+}
+
+pub(crate) fn no_such_order() -> Fault {
+    Refusal::NoSuchOrder.into()
+}
+
+/// The text of a refusal. The engine counts in milliseconds; for fields whose name ends in `Seconds`, callers do not.
+fn in_units_of_callers(refusal: &Refusal) -> String {
+    let Refusal::OutOfBounds { field, reason } = refusal else { return refusal.to_string() };
+    if !field.ends_with("Seconds") {
+        return refusal.to_string();
+    }
+    let in_seconds =
+        |word: &str| word.parse().map_or_else(|_| word.to_owned(), |millis: u64| (millis / 1_000).to_string());
+    let reason: Vec<String> = reason.split(' ').map(in_seconds).collect();
+    Refusal::out_of_bounds(field, reason.join(" ")).to_string()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use vestibule_engine::{Millis, Sale};
+
+    #[test]
+    fn bounds_are_told_in_the_units_in_which_callers_set_a_field() {
+        let refused = |sale: Sale| Fault::from(sale.validate().expect_err("it is out of bounds"));
+        let says = |sale| refused(sale).to_string();
+        let hold = |secs| Sale { hold_ttl: Millis::from_secs(secs), ..Sale::default() };
+        assert_eq!(says(hold(90_000)), "holdSeconds is out of bounds: 90000 is not between 1 and 86400");
+        assert_eq!(says(hold(1_000)), "holdTotalSeconds is out of bounds: 900 is not between 1000 and 86400");
+        let seats = Sale { seats_per_hold_max: 2_000, ..Sale::default() };
+        assert_eq!(says(seats), "maxSeatsPerHold is out of bounds: 2000 is not between 1 and 100");
+    }
+}

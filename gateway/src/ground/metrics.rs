@@ -1,0 +1,389 @@
+//! The gateway's metrics for Prometheus. Labels take few values: routes are patterns, never paths.
+
+use super::fault::code_of_call;
+use prometheus_client::encoding::EncodeLabelSet;
+use prometheus_client::encoding::text::encode;
+use prometheus_client::metrics::counter::Counter;
+use prometheus_client::metrics::family::Family;
+use prometheus_client::metrics::gauge::Gauge;
+use prometheus_client::metrics::histogram::{Histogram, exponential_buckets};
+use prometheus_client::registry::{Registry, Unit};
+use std::sync::Arc;
+use std::sync::atomic::AtomicU64;
+use std::time::Duration;
+use vestibule_cluster::calls::CallCounter;
+use vestibule_cluster::ids::NodeId;
+use vestibule_cluster::seams::Clock;
+use vestibule_cluster::tls::CertificateFigures;
+use vestibule_cluster::{Applied, CallError};
+use vestibule_engine::PaymentOutcome;
+
+/// A cheap handle on all metrics.
+#[derive(Clone)]
+pub(crate) struct Metrics(Arc<Counters>);
+
+struct Counters {
+    registry: Registry,
+    requests: Family<RequestLabels, Counter>,
+    seconds: Family<RouteLabels, Histogram>,
+    in_flight: Gauge,
+    connections: Gauge,
+    shed: Counter,
+    limited: Counter,
+    shed_from_share: Counter,
+    groups_silent: Gauge,
+    nodes_unreached: Family<NodeLabels, Gauge>,
+    clock_ahead: Gauge,
+    proposals: Family<ResultLabels, Counter>,
+    queries: Family<ResultLabels, Counter>,
+    mirror_age: Gauge<f64, AtomicU64>,
+    mirror_showtimes: Gauge,
+    mirror_snapshots: Counter,
+    streams: Family<StreamLabels, Gauge>,
+    streams_ended: Family<StreamEndLabels, Counter>,
+    reconciled: Family<ReconciledLabels, Counter>,
+    refunds_due: Gauge,
+    certificates: CertificateFigures,
+}
+
+/// The kinds of streams.
+const STREAMS: [&str; 2] = ["queue", "seats"];
+
+/// Why a stream ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum StreamEnd {
+    /// The client has left.
+    Left,
+    /// The client did not keep up.
+    Slow,
+    /// The gateway stopped.
+    Stopped,
+    /// It was refused: there were too many.
+    Refused,
+}
+
+impl StreamEnd {
+    fn as_str(self) -> &'static str {
+        match self {
+            Self::Left => "left",
+            Self::Slow => "slow",
+            Self::Stopped => "stopped",
+            Self::Refused => "refused",
+        }
+    }
+}
+
+#[derive(Debug, Clone, Hash, PartialEq, Eq, EncodeLabelSet)]
+struct ReconciledLabels {
+    outcome: &'static str,
+}
+
+#[derive(Debug, Clone, Hash, PartialEq, Eq, EncodeLabelSet)]
+struct StreamLabels {
+    stream: &'static str,
+}
+
+#[derive(Debug, Clone, Hash, PartialEq, Eq, EncodeLabelSet)]
+struct StreamEndLabels {
+    stream: &'static str,
+    reason: &'static str,
+}
+
+#[derive(Debug, Clone, Hash, PartialEq, Eq, EncodeLabelSet)]
+struct NodeLabels {
+    node: NodeId,
+}
+
+#[derive(Debug, Clone, Hash, PartialEq, Eq, EncodeLabelSet)]
+struct RequestLabels {
+    method: &'static str,
+    route: Arc<str>,
+    status: u16,
+}
+
+#[derive(Debug, Clone, Hash, PartialEq, Eq, EncodeLabelSet)]
+struct RouteLabels {
+    method: &'static str,
+    route: Arc<str>,
+}
+
+#[derive(Debug, Clone, Hash, PartialEq, Eq, EncodeLabelSet)]
+struct ResultLabels {
+    result: &'static str,
+}
+
+impl Metrics {
+    pub(crate) fn new(clock: Arc<dyn Clock>) -> Self {
+        let mut registry = Registry::with_prefix("vestibule_gateway");
+        let requests = Family::default();
+        registry.register("requests", "Requests answered", requests.clone());
+        // 250 µs to 16 s.
+        let seconds = Family::<RouteLabels, Histogram>::new_with_constructor(|| {
+            Histogram::new(exponential_buckets(0.000_25, 2.0, 17))
+        });
+        registry.register_with_unit("request_duration", "Time to answer", Unit::Seconds, seconds.clone());
+        let in_flight = Gauge::default();
+        registry.register("requests_in_flight", "Requests under way", in_flight.clone());
+        let connections = Gauge::default();
+        registry.register("connections", "Connections open", connections.clone());
+        let shed = Counter::default();
+        registry.register("requests_shed", "Requests turned away because too many were under way", shed.clone());
+        let limited = Counter::default();
+        registry.register("requests_limited", "Requests refused because their address sent too many", limited.clone());
+        let shed_from_share = Counter::default();
+        let help = "Requests turned away because their show, or its group, had its share of the places";
+        registry.register("requests_shed_from_share", help, shed_from_share.clone());
+        let groups_silent = Gauge::default();
+        let help = "Groups that give no answer, so that requests for their shows are refused at once";
+        registry.register("groups_silent", help, groups_silent.clone());
+        let nodes_unreached = Family::<NodeLabels, Gauge>::default();
+        registry.register("node_unreached", "Whether a node cannot be reached from here", nodes_unreached.clone());
+        let clock_ahead = Gauge::default();
+        let help = "How far the clock is ahead of the median of the nodes', in milliseconds";
+        registry.register("clock_ahead_milliseconds", help, clock_ahead.clone());
+        let proposals = Family::default();
+        registry.register("proposals", "Commands sent to the cluster, by result", proposals.clone());
+        let queries = Family::default();
+        registry.register("queries", "Queries sent to the cluster", queries.clone());
+        let mirror_age = Gauge::default();
+        registry.register_with_unit(
+            "mirror_age",
+            "Longest time since a feed was known to be complete",
+            Unit::Seconds,
+            mirror_age.clone(),
+        );
+        let mirror_showtimes = Gauge::default();
+        registry.register("mirror_showtimes", "Showtimes kept in memory", mirror_showtimes.clone());
+        let mirror_snapshots = Counter::default();
+        registry.register("mirror_snapshots", "Times the seats of a showtime were loaded", mirror_snapshots.clone());
+        let streams = Family::<StreamLabels, Gauge>::default();
+        registry.register("streams", "Streams open, of the line (queue) and of the seats", streams.clone());
+        let streams_ended = Family::<StreamEndLabels, Counter>::default();
+        registry.register("streams_ended", "Streams that ended, by reason", streams_ended.clone());
+        // Created at zero before the first stream, so that alerts have a value to compare with.
+        for stream in STREAMS {
+            drop(streams.get_or_create(&StreamLabels { stream }));
+            for end in [StreamEnd::Left, StreamEnd::Slow, StreamEnd::Stopped, StreamEnd::Refused] {
+                drop(streams_ended.get_or_create(&StreamEndLabels { stream, reason: end.as_str() }));
+            }
+        }
+        let reconciled = Family::<ReconciledLabels, Counter>::default();
+        registry.register("money_settled", "Charges and refunds under way that were reconciled", reconciled.clone());
+        for outcome in Reconciled::ALL {
+            drop(reconciled.get_or_create(&ReconciledLabels { outcome: outcome.as_str() }));
+        }
+        let refunds_due = Gauge::default();
+        registry.register("refunds_due", "Orders with a due refund, at the last check", refunds_due.clone());
+        let certificates = CertificateFigures::new(clock);
+        registry.register_collector(Box::new(certificates.clone()));
+        Self(Arc::new(Counters {
+            registry,
+            requests,
+            seconds,
+            in_flight,
+            connections,
+            shed,
+            limited,
+            shed_from_share,
+            groups_silent,
+            nodes_unreached,
+            clock_ahead,
+            proposals,
+            queries,
+            mirror_age,
+            mirror_showtimes,
+            mirror_snapshots,
+            streams,
+            streams_ended,
+            reconciled,
+            refunds_due,
+            certificates,
+        }))
+    }
+
+    /// The metrics of the certificates that this gateway presents.
+    pub(crate) fn certificates(&self) -> &CertificateFigures {
+        &self.0.certificates
+    }
+
+    /// Counts an answered request.
+    pub(crate) fn answered(&self, method: &str, route: &Arc<str>, status: u16, took: Duration) {
+        let method = method_label(method);
+        let labels = RequestLabels { method, route: Arc::clone(route), status };
+        self.0.requests.get_or_create(&labels).inc();
+        let labels = RouteLabels { method, route: Arc::clone(route) };
+        self.0.seconds.get_or_create(&labels).observe(took.as_secs_f64());
+    }
+
+    /// Counts a request as under way while the value lives.
+    pub(crate) fn in_flight(&self) -> Counted {
+        self.0.in_flight.inc();
+        Counted(self.0.in_flight.clone())
+    }
+
+    /// Counts a connection as open while the value lives.
+    pub(crate) fn connected(&self) -> Counted {
+        self.0.connections.inc();
+        Counted(self.0.connections.clone())
+    }
+
+    /// Counts a stream as open while the value lives.
+    pub(crate) fn stream_opened(&self, stream: &'static str) -> Counted {
+        let streams = self.0.streams.get_or_create(&StreamLabels { stream }).clone();
+        streams.inc();
+        Counted(streams)
+    }
+
+    /// A stream ended, or was refused.
+    pub(crate) fn stream_ended(&self, stream: &'static str, end: StreamEnd) {
+        self.0.streams_ended.get_or_create(&StreamEndLabels { stream, reason: end.as_str() }).inc();
+    }
+
+    /// A payment or refund was reconciled, or an attempt failed.
+    pub(crate) fn reconciled(&self, outcome: Reconciled) {
+        self.0.reconciled.get_or_create(&ReconciledLabels { outcome: outcome.as_str() }).inc();
+    }
+
+    pub(crate) fn refunds_due(&self, orders: u64) {
+        self.0.refunds_due.set(i64::try_from(orders).unwrap_or(i64::MAX));
+    }
+
+    /// A request got no place.
+    pub(crate) fn shed(&self, full: Full) {
+        self.0.shed.inc();
+        if full == Full::Share {
+            self.0.shed_from_share.inc();
+        }
+    }
+
+    pub(crate) fn groups_silent(&self, groups: usize) {
+        self.0.groups_silent.set(i64::try_from(groups).unwrap_or(i64::MAX));
+    }
+
+    /// Which nodes there are, and whether each cannot be reached.
+    pub(crate) fn nodes(&self, nodes: impl Iterator<Item = (NodeId, bool)>) {
+        // A node that was removed has no figure any more.
+        self.0.nodes_unreached.clear();
+        for (node, is_unreached) in nodes {
+            self.0.nodes_unreached.get_or_create(&NodeLabels { node }).set(i64::from(is_unreached));
+        }
+    }
+
+    pub(crate) fn clock_ahead(&self, millis: i64) {
+        self.0.clock_ahead.set(millis);
+    }
+
+    pub(crate) fn limited(&self) {
+        self.0.limited.inc();
+    }
+
+    pub(crate) fn snapshot_loaded(&self) {
+        self.0.mirror_snapshots.inc();
+    }
+
+    pub(crate) fn mirror(&self, age: Duration, showtimes: usize) {
+        self.0.mirror_age.set(age.as_secs_f64());
+        self.0.mirror_showtimes.set(i64::try_from(showtimes).unwrap_or(i64::MAX));
+    }
+
+    /// Everything in the text format of Prometheus.
+    pub(crate) fn render(&self) -> String {
+        let mut text = String::new();
+        match encode(&mut text, &self.0.registry) {
+            Ok(()) => text,
+            Err(error) => {
+                tracing::error!(%error, "the metrics cannot be written");
+                String::new()
+            }
+        }
+    }
+}
+
+/// Counts as one in a gauge while it exists.
+pub(crate) struct Counted(Gauge);
+
+impl Drop for Counted {
+    fn drop(&mut self) {
+        self.0.dec();
+    }
+}
+
+fn method_label(method: &str) -> &'static str {
+    match method {
+        "GET" => "GET",
+        "HEAD" => "HEAD",
+        "POST" => "POST",
+        "PUT" => "PUT",
+        "PATCH" => "PATCH",
+        "DELETE" => "DELETE",
+        "OPTIONS" => "OPTIONS",
+        _ => "other",
+    }
+}
+
+impl CallCounter for Metrics {
+    fn proposed(&self, result: Result<&Applied, &CallError>) {
+        let result = match result {
+            Ok(Applied { result: Ok(_), .. }) => "done",
+            Ok(_) => "refused",
+            Err(error) => code_of_call(error).as_str(),
+        };
+        self.0.proposals.get_or_create(&ResultLabels { result }).inc();
+    }
+
+    fn queried(&self, answered: bool) {
+        let result = if answered { "answered" } else { "failed" };
+        self.0.queries.get_or_create(&ResultLabels { result }).inc();
+    }
+}
+
+/// Why there is no place.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Full {
+    /// All places are taken.
+    Gateway,
+    /// The show, or its group, has its share.
+    Share,
+}
+
+/// What became of a payment or refund under way.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Reconciled {
+    /// The card had been charged.
+    Charged,
+    /// The card had been declined.
+    Declined,
+    /// The provider was never asked to charge it, or its outcome will never be known.
+    GivenUp,
+    /// The money has gone back.
+    Refunded,
+    /// The refund failed, and will be retried later.
+    RefundFailed,
+    /// The provider did not answer, or the cluster.
+    Unanswered,
+}
+
+impl Reconciled {
+    /// All of them.
+    pub(crate) const ALL: [Self; 6] =
+        [Self::Charged, Self::Declined, Self::GivenUp, Self::Refunded, Self::RefundFailed, Self::Unanswered];
+
+    pub(crate) fn of_charge(outcome: PaymentOutcome) -> Self {
+        match outcome {
+            PaymentOutcome::Succeeded => Self::Charged,
+            PaymentOutcome::Failed => Self::Declined,
+        }
+    }
+
+    /// The name in metrics.
+    pub(crate) fn as_str(self) -> &'static str {
+        match self {
+            Self::Charged => "charged",
+            Self::Declined => "declined",
+            Self::GivenUp => "given_up",
+            Self::Refunded => "refunded",
+            Self::RefundFailed => "refund_failed",
+            Self::Unanswered => "unanswered",
+        }
+    }
+}

@@ -1,0 +1,94 @@
+//! Bodies for many responses: written once, and compressed once.
+//!
+//! Only public data is compressed. If a secret were compressed together with somebody else's input, the length would
+//! reveal parts of the secret.
+
+use super::blocking::Heavy;
+use super::fault::Fault;
+use bytes::Bytes;
+use flate2::Compression;
+use flate2::write::GzEncoder;
+use sha2::{Digest, Sha256};
+use std::io::{self, Write};
+use std::sync::{Arc, OnceLock};
+use vestibule_api::hex::hex;
+
+/// Shorter bodies are not compressed: it would save next to nothing.
+const GZIP_LEN_MIN: usize = 512;
+/// Longer bodies are compressed by [`Heavy`]; up to this length it takes less than a quarter of a millisecond.
+const LIGHT_LEN_MAX: usize = 16 << 10;
+
+/// A body for many responses. Clones share the bytes.
+#[derive(Debug, Clone)]
+pub(crate) struct SharedBody(Arc<Parts>);
+
+#[derive(Debug)]
+struct Parts {
+    plain: Bytes,
+    /// Made on first use; `None` if compression would not make it shorter.
+    gzip: OnceLock<Option<Bytes>>,
+}
+
+impl SharedBody {
+    pub(crate) fn new(plain: impl Into<Bytes>) -> Self {
+        Self(Arc::new(Parts { plain: plain.into(), gzip: OnceLock::new() }))
+    }
+
+    pub(crate) fn plain(&self) -> &Bytes {
+        &self.0.plain
+    }
+
+    fn gzip(&self) -> Option<Bytes> {
+        self.0.gzip.get_or_init(|| gzip(&self.0.plain).ok().filter(|gzip| gzip.len() < self.0.plain.len())).clone()
+    }
+
+    /// The compressed bytes, if the client accepts them and they are shorter.
+    pub(crate) async fn gzip_for(&self, takes_gzip: bool, heavy: &Heavy) -> Result<Option<Bytes>, Fault> {
+        let len = self.0.plain.len();
+        if len < GZIP_LEN_MIN || !takes_gzip {
+            return Ok(None);
+        }
+        if len <= LIGHT_LEN_MAX || self.0.gzip.get().is_some() {
+            return Ok(self.gzip());
+        }
+        let body = self.clone();
+        heavy.run(move || body.gzip()).await
+    }
+}
+
+/// A shared body that stays as it is for long: whoever has it is not sent it again.
+#[derive(Debug)]
+pub(crate) struct TaggedBody {
+    pub(crate) body: SharedBody,
+    /// Names these bytes and no others, in hex.
+    pub(crate) tag: String,
+}
+
+impl TaggedBody {
+    pub(crate) fn new(body: Vec<u8>) -> Self {
+        let tag = hex(&Sha256::digest(&body)[..12]);
+        Self { body: SharedBody::new(body), tag }
+    }
+
+    pub(crate) fn plain(&self) -> &Bytes {
+        self.body.plain()
+    }
+}
+
+fn gzip(plain: &[u8]) -> io::Result<Bytes> {
+    let mut encoder = GzEncoder::new(Vec::with_capacity(plain.len() / 8), Compression::new(4));
+    encoder.write_all(plain)?;
+    Ok(encoder.finish()?.into())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_body_that_does_not_get_shorter_stays_as_it_is() {
+        let noise: Vec<u8> = (0..128_u8).flat_map(|n| Sha256::digest([n])).collect();
+        assert_eq!(SharedBody::new(noise).gzip(), None);
+        assert!(SharedBody::new("a".repeat(4_096)).gzip().is_some_and(|gzip| gzip.len() < 100));
+    }
+}

@@ -1,0 +1,33 @@
+//! The public address of this gateway: links begin with it, and forms must come from it.
+
+/// The origin of the pages, as browsers write it: scheme, host, and the port if it is not the default of the scheme.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Site {
+    pub(crate) origin: String,
+    /// Whether the address was configured. If not, it is that of the socket.
+    pub(crate) is_given: bool,
+}
+
+impl Default for Site {
+    fn default() -> Self {
+        Self { origin: "http://localhost".to_owned(), is_given: false }
+    }
+}
+
+impl Site {
+    pub(crate) fn is_https(&self) -> bool {
+        self.origin.starts_with("https:")
+    }
+
+    /// Whether others on the network can read what browsers send here.
+    pub(crate) fn is_exposed(&self) -> bool {
+        let host = self.origin.strip_prefix("http://");
+        let is_loopback = |host: &str| ["localhost", "127.", "[::1]"].iter().any(|own| host.starts_with(own));
+        host.is_some_and(|host| !is_loopback(host))
+    }
+
+    /// The full URL of a path.
+    pub(crate) fn url(&self, path: &str) -> String {
+        format!("{}{path}", self.origin)
+    }
+}

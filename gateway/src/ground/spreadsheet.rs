@@ -1,0 +1,142 @@
+//! Tables that people open in a spreadsheet. Text stays text there, never a formula, whoever wrote it.
+
+use super::fault::Fault;
+use jiff::civil::Date;
+use rust_xlsxwriter::{DocProperties, ExcelDateTime, Format, Workbook, XlsxError};
+use std::borrow::Cow;
+use vestibule_engine::{Money, Timestamp};
+use vestibule_web::{Language, minor_digits};
+
+/// The content of one cell.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) enum Cell {
+    Text(String),
+    Number(i64),
+    Money(Money),
+    Day(Date),
+}
+
+/// A table with column heads.
+#[derive(Debug, Clone)]
+pub(crate) struct Table {
+    pub(crate) heads: Vec<String>,
+    pub(crate) rows: Vec<Vec<Cell>>,
+    /// That of its reader.
+    pub(crate) language: Language,
+}
+
+/// The file formats.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Kind {
+    Csv,
+    Xlsx,
+}
+
+impl Kind {
+    /// The extension of the file's name.
+    pub(crate) const fn as_str(self) -> &'static str {
+        match self {
+            Self::Csv => "csv",
+            Self::Xlsx => "xlsx",
+        }
+    }
+
+    pub(crate) const fn content_type(self) -> &'static str {
+        match self {
+            Self::Csv => "text/csv; charset=utf-8",
+            Self::Xlsx => "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+        }
+    }
+}
+
+impl Table {
+    /// The whole file. `now` is stored in it as its creation time.
+    pub(crate) fn write(&self, kind: Kind, now: Timestamp) -> Result<Vec<u8>, Fault> {
+        match kind {
+            Kind::Csv => self.csv().map_err(Fault::internal),
+            Kind::Xlsx => self.xlsx(now).map_err(Fault::internal),
+        }
+    }
+
+    fn csv(&self) -> Result<Vec<u8>, csv::Error> {
+        // Spreadsheets in countries with a decimal comma split cells at semicolons.
+        let (delimiter, point) = if self.language == Language::German { (b';', ",") } else { (b',', ".") };
+        let mut writer = csv::WriterBuilder::new();
+        writer.delimiter(delimiter);
+        let writer = writer.terminator(csv::Terminator::CRLF).quote_style(csv::QuoteStyle::NonNumeric);
+        // The byte order mark tells spreadsheets that this is UTF-8.
+        let mut writer = writer.from_writer("\u{feff}".as_bytes().to_vec());
+        writer.write_record(&self.heads)?;
+        for row in &self.rows {
+            writer.write_record(row.iter().map(|cell| {
+                match cell {
+                    Cell::Text(text) => plain(text),
+                    Cell::Number(number) => number.to_string().into(),
+                    Cell::Money(money) => decimal(*money).replace('.', point).into(),
+                    Cell::Day(day) => day.to_string().into(),
+                }
+                .into_owned()
+            }))?;
+        }
+        writer.into_inner().map_err(|error| error.into_error().into())
+    }
+
+    fn xlsx(&self, now: Timestamp) -> Result<Vec<u8>, XlsxError> {
+        let mut workbook = Workbook::new();
+        let made_at = ExcelDateTime::from_timestamp(i64::try_from(now.0 / 1_000).unwrap_or_default())?;
+        workbook.set_properties(&DocProperties::new().set_creation_datetime(&made_at));
+        let (bold, day) = (Format::new().set_bold(), Format::new().set_num_format("yyyy-mm-dd"));
+        let money = [0, 1, 2, 3, 4].map(|digits| {
+            let format = if digits == 0 { "0".to_owned() } else { format!("0.{}", "0".repeat(digits)) };
+            Format::new().set_num_format(format)
+        });
+        let sheet = workbook.add_worksheet();
+        for (column, head) in (0..).zip(&self.heads) {
+            sheet.write_string_with_format(0, column, head, &bold)?;
+        }
+        for (row, cells) in (1..).zip(&self.rows) {
+            for (column, cell) in (0..).zip(cells) {
+                match cell {
+                    Cell::Text(text) => sheet.write_string(row, column, text)?,
+                    Cell::Number(number) => sheet.write_number(row, column, *number as f64)?,
+                    Cell::Money(amount) => {
+                        let digits = minor_digits(&amount.currency.to_string());
+                        let value = amount.amount as f64 / 10_f64.powi(digits as i32);
+                        sheet.write_number_with_format(row, column, value, &money[digits as usize % money.len()])?
+                    }
+                    Cell::Day(date) => {
+                        let date =
+                            ExcelDateTime::from_ymd(date.year().unsigned_abs(), date.month() as u8, date.day() as u8)?;
+                        sheet.write_datetime_with_format(row, column, &date, &day)?
+                    }
+                };
+            }
+        }
+        sheet.autofit();
+        workbook.save_to_buffer()
+    }
+}
+
+/// A word of the pages' texts, in the reader's language.
+pub(crate) fn word(id: &str, language: Language) -> String {
+    vestibule_web::word(id, language).unwrap_or_else(|_| id.to_owned())
+}
+
+/// A text that no spreadsheet takes for a formula, even without quotes: if needed, an apostrophe is put before it.
+fn plain(text: &str) -> Cow<'_, str> {
+    let first = text.trim_start_matches([' ', '\u{a0}']).chars().next();
+    // Where people write Chinese or Japanese, the wide forms count as well.
+    let begins_formula = matches!(first, Some('=' | '+' | '-' | '@' | '\t' | '\r' | '\n' | '＝' | '＋' | '－' | '＠'));
+    if begins_formula { format!("'{text}").into() } else { text.into() }
+}
+
+/// `95.50`, with as many digits as the currency has.
+pub(crate) fn decimal(money: Money) -> String {
+    let digits = minor_digits(&money.currency.to_string()) as usize;
+    let (unit, amount) = (10_u64.pow(digits as u32), money.amount.unsigned_abs());
+    let sign = if money.amount < 0 { "-" } else { "" };
+    match digits {
+        0 => format!("{sign}{amount}"),
+        _ => format!("{sign}{}.{:0digits$}", amount / unit, amount % unit),
+    }
+}

@@ -1,0 +1,132 @@
+//! The streams that are open: how many there may be, and how they end when the gateway stops.
+
+use super::config::GatewayConfig;
+use super::fault::Fault;
+use super::metrics::{Counted, Metrics, StreamEnd};
+use super::returns::RETURNS_PER_SECOND;
+use std::sync::atomic::{AtomicU32, Ordering};
+use std::sync::{Arc, OnceLock};
+use std::time::Duration;
+use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
+
+/// After so much silence something is sent, so that either end notices when the other is gone.
+pub(crate) const HEARTBEAT: Duration = Duration::from_secs(20);
+/// The least time over which clients spread when they reconnect.
+const SPREAD_MIN: Duration = Duration::from_secs(5);
+/// The most streams that a gateway can be told to allow.
+const STREAMS_MAX: u32 = 1 << 24;
+
+/// All open streams of a gateway.
+pub(crate) struct Streams {
+    permits: Arc<Semaphore>,
+    count_max: AtomicU32,
+    metrics: Metrics,
+    stopping: watch::Sender<bool>,
+    /// The time over which the clients spread when the gateway stops.
+    last_spread: OnceLock<Duration>,
+}
+
+impl Streams {
+    pub(crate) fn new(config: &GatewayConfig, metrics: Metrics) -> Self {
+        // One connection in five is reserved for requests.
+        let count_max = (config.connections_max - config.connections_max / 5).clamp(1, STREAMS_MAX as usize) as u32;
+        let permits = Arc::new(Semaphore::new(count_max as usize));
+        let stopping = watch::Sender::new(false);
+        Self { permits, count_max: AtomicU32::new(count_max), metrics, stopping, last_spread: OnceLock::new() }
+    }
+
+    /// Sets how many streams may be open at once. It is called before there are any.
+    pub(crate) fn allow(&self, count: u32) {
+        let count = count.clamp(1, STREAMS_MAX);
+        let before = self.count_max.swap(count, Ordering::Relaxed);
+        self.permits.add_permits(count.saturating_sub(before) as usize);
+        self.permits.forget_permits(before.saturating_sub(count) as usize);
+    }
+
+    /// The time over which the clients of this gateway spread when they reconnect to others. It follows their number,
+    /// since they all lose their streams at once.
+    pub(crate) fn spread(&self) -> Duration {
+        if let Some(spread) = self.last_spread.get() {
+            return *spread;
+        }
+        let open = (self.count_max.load(Ordering::Relaxed) as usize).saturating_sub(self.permits.available_permits());
+        (Duration::from_secs(1) / RETURNS_PER_SECOND * open as u32).max(SPREAD_MIN)
+    }
+
+    /// Whether the next stream will be refused.
+    pub(crate) fn is_full(&self) -> bool {
+        self.permits.available_permits() == 0
+    }
+
+    /// Counts one more stream, if there is room for it.
+    pub(crate) fn enter(&self, kind: &'static str) -> Result<OpenStream, Fault> {
+        let Ok(permit) = Arc::clone(&self.permits).try_acquire_owned() else {
+            self.metrics.stream_ended(kind, StreamEnd::Refused);
+            return Err(Fault::TooManyStreams);
+        };
+        let counted = self.metrics.stream_opened(kind);
+        let (metrics, stopping) = (self.metrics.clone(), self.stopping.subscribe());
+        Ok(OpenStream { kind, metrics, stopping, end: StreamEnd::Left, _taken: (permit, counted) })
+    }
+
+    /// Ends all streams, also those that open later. Their clients are told to reconnect.
+    pub(crate) fn stop(&self) {
+        // From now on there are fewer with each one that is told.
+        let _ = self.last_spread.set(self.spread());
+        self.stopping.send_replace(true);
+    }
+
+    /// Resolves once no stream is open.
+    pub(crate) async fn ended(&self) {
+        // The semaphore is never closed.
+        let _ = self.permits.acquire_many(self.count_max.load(Ordering::Relaxed)).await;
+    }
+}
+
+/// A stream counts as open while this exists.
+pub(crate) struct OpenStream {
+    kind: &'static str,
+    metrics: Metrics,
+    stopping: watch::Receiver<bool>,
+    /// The reason for the metrics. Until another is set: the client has left.
+    pub(crate) end: StreamEnd,
+    _taken: (OwnedSemaphorePermit, Counted),
+}
+
+impl OpenStream {
+    /// Resolves when the gateway stops.
+    pub(crate) async fn stopped(&mut self) {
+        // An error means that the sender is gone, and the gateway with it.
+        let _ = self.stopping.wait_for(|stopping| *stopping).await;
+    }
+}
+
+impl Drop for OpenStream {
+    fn drop(&mut self) {
+        self.metrics.stream_ended(self.kind, self.end);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use vestibule_cluster::seams::SystemClock;
+
+    #[tokio::test]
+    async fn the_more_clients_there_are_the_longer_they_take_to_come_back() {
+        let live = Streams::new(&GatewayConfig::default(), Metrics::new(Arc::new(SystemClock)));
+        let first = live.enter("queue").expect("there is room");
+        assert_eq!(live.spread(), SPREAD_MIN);
+        live.allow(60_000);
+        let mut permits: Vec<OpenStream> = (1..60_000).map(|_| live.enter("queue").expect("there is room")).collect();
+        assert!(live.enter("queue").is_err());
+        assert_eq!(live.spread(), Duration::from_secs(30));
+        permits.push(first);
+        drop(permits);
+        live.allow(2);
+        let few: Vec<_> = (0..3).map(|_| live.enter("seats").is_ok()).collect();
+        assert_eq!(few, [true; 3], "each has left before the next one came");
+        let _two = (live.enter("seats"), live.enter("seats"));
+        assert!(live.enter("seats").is_err());
+    }
+}

@@ -1,0 +1,37 @@
+//! Answers of JSON, and the headers that say how fresh they are.
+
+use super::problem::Problem;
+use crate::mirror::Status;
+use axum::response::{IntoResponse, Response};
+use bytes::Bytes;
+use http::{HeaderValue, StatusCode, header};
+use serde::Serialize;
+
+/// A response of JSON that must not be cached.
+pub(crate) fn json(status: StatusCode, body: &impl Serialize) -> Result<Response, Problem> {
+    let bytes = serde_json::to_vec(body).map_err(Problem::internal)?;
+    Ok(json_bytes(status, Bytes::from(bytes), HeaderValue::from_static("no-store")))
+}
+
+/// A response of JSON that is already serialized.
+pub(crate) fn json_bytes(status: StatusCode, body: Bytes, cache_control: HeaderValue) -> Response {
+    let headers =
+        [(header::CONTENT_TYPE, HeaderValue::from_static("application/json")), (header::CACHE_CONTROL, cache_control)];
+    (status, headers, body).into_response()
+}
+
+/// Adds the age of a status that is shown because its group gives no newer one.
+pub(crate) fn aged(mut response: Response, status: &Status) -> Response {
+    if let Some(age) = status.overage() {
+        response.headers_mut().insert(header::AGE, HeaderValue::from(age.as_secs()));
+    }
+    response
+}
+
+/// Marks a response that repeats a remembered one.
+pub(crate) fn replayed(mut response: Response, replayed: bool) -> Response {
+    if replayed {
+        response.headers_mut().insert("idempotency-replayed", HeaderValue::from_static("true"));
+    }
+    response
+}

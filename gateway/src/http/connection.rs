@@ -1,0 +1,12 @@
+//! What a request knows of its connection.
+
+use crate::ground::metrics::Counted;
+use std::sync::Arc;
+use tokio::sync::OwnedSemaphorePermit;
+
+/// Keeps an open connection counted, and its permit taken. Each request carries a clone, so that an upgraded connection
+/// goes on counting.
+#[derive(Clone)]
+pub(crate) struct Connection {
+    pub(crate) _taken: Arc<(Counted, OwnedSemaphorePermit)>,
+}

@@ -1,0 +1,57 @@
+//! `ETag` and `If-Match` (RFC 9110) for resources that have a version number.
+
+use super::problem::Problem;
+use axum::response::Response;
+use http::{HeaderMap, HeaderValue, header};
+
+/// The version that `If-Match` requires of a resource whose version is `current`. `None` if any will do.
+///
+/// A weak tag counts like a strong one: proxies that compress a response make `W/"3"` of our `"3"`, and the version in
+/// it names the same state. Of several, the newest version that has existed is taken: so a repeated request asks for
+/// the same as the first.
+pub(crate) fn expected_version(headers: &HeaderMap, current: u64) -> Result<Option<u64>, Problem> {
+    let fault = || Problem::malformed("If-Match is not a list of ETags").with("field", "If-Match");
+    let mut lines = headers.get_all(header::IF_MATCH).iter().peekable();
+    if lines.peek().is_none() {
+        return Ok(None);
+    }
+    let mut tags = Vec::new();
+    for line in lines {
+        let line = line.to_str().map_err(|_| fault())?.trim();
+        if line == "*" {
+            return Ok(None);
+        }
+        tags.extend(opaque_tags(line).ok_or_else(fault)?);
+    }
+    if tags.is_empty() {
+        return Err(fault());
+    }
+    // There is no version 0, so a tag that we never issued matches nothing.
+    let versions = || tags.iter().map(|tag| tag.parse().unwrap_or(0));
+    Ok(versions().filter(|&version| version <= current).max().or_else(|| versions().min()))
+}
+
+/// The text between the quotes of each tag in a list.
+fn opaque_tags(mut rest: &str) -> Option<Vec<&str>> {
+    let mut tags = Vec::new();
+    loop {
+        rest = rest.trim_start_matches([' ', '\t', ',']);
+        if rest.is_empty() {
+            return Some(tags);
+        }
+        let (tag, after) = rest.strip_prefix("W/").unwrap_or(rest).strip_prefix('"')?.split_once('"')?;
+        tags.push(tag);
+        rest = after.trim_start_matches([' ', '\t']);
+        if !rest.is_empty() && !rest.starts_with(',') {
+            return None;
+        }
+    }
+}
+
+/// Sets the `ETag` of a resource with this version.
+pub(crate) fn with_version(mut response: Response, version: u64) -> Response {
+    if let Ok(etag) = HeaderValue::from_str(&format!("\"{version}\"")) {
+        response.headers_mut().insert(header::ETAG, etag);
+    }
+    response
+}

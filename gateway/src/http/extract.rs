@@ -1,0 +1,182 @@
+//! What handlers take from a request, and the problems when it is missing or malformed.
+
+use super::problem::Problem;
+use crate::desk::Desk;
+use crate::ground::idempotency::IdempotencyKey;
+use axum::extract::{FromRequest, FromRequestParts, RawPathParams, Request};
+use bytes::Bytes;
+use http::header;
+use http::request::Parts;
+use http_body_util::{BodyExt, LengthLimitError, Limited};
+use serde::de::DeserializeOwned;
+use std::str::FromStr;
+use std::sync::Arc;
+use vestibule_api::Code;
+use vestibule_api::ids::PathId;
+use vestibule_api::time::parse_time;
+use vestibule_engine::Timestamp;
+
+/// An id in the path. A malformed one cannot exist: 404.
+pub(crate) struct Id<T>(pub(crate) T);
+
+impl<T: FromStr + PathId, S: Send + Sync> FromRequestParts<S> for Id<T> {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
+        let absent = || Problem::new(T::ABSENT, "there is no such thing");
+        let params = RawPathParams::from_request_parts(parts, state).await.map_err(|_| absent())?;
+        let text = params.iter().find(|&(name, _)| name == T::PARAM).map(|(_, value)| value);
+        text.and_then(|text| text.parse().ok()).map(Self).ok_or_else(absent)
+    }
+}
+
+/// The longest key.
+const KEY_LEN_MAX: usize = 255;
+
+impl<S: Send + Sync> FromRequestParts<S> for IdempotencyKey {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
+        let mut values = parts.headers.get_all("idempotency-key").iter();
+        let Some(value) = values.next() else {
+            return Ok(Self::new(None));
+        };
+        let key = value.to_str().ok().filter(|key| {
+            (1..=KEY_LEN_MAX).contains(&key.len()) && key.bytes().all(|byte| byte.is_ascii_graphic() || byte == b' ')
+        });
+        match key {
+            Some(key) if values.next().is_none() => Ok(Self::new(Some(key.to_owned()))),
+            _ => Err(Problem::new(
+                Code::InvalidIdempotencyKey,
+                format!("an Idempotency-Key is 1 to {KEY_LEN_MAX} printable ASCII characters, given once"),
+            )),
+        }
+    }
+}
+
+/// A body of JSON. Unknown members are refused by the types read from it.
+pub(crate) struct Body<T>(pub(crate) T);
+
+impl<T: DeserializeOwned> FromRequest<Arc<Desk>> for Body<T> {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, desk: &Arc<Desk>) -> Result<Self, Problem> {
+        read_json(&read_body(request, desk, desk.config.body_len_max).await?).map(Self)
+    }
+}
+
+/// A body of JSON that may be left out, which means the same as an empty object.
+pub(crate) struct OptionalBody<T>(pub(crate) T);
+
+impl<T: DeserializeOwned + Default> FromRequest<Arc<Desk>> for OptionalBody<T> {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, desk: &Arc<Desk>) -> Result<Self, Problem> {
+        let body = read_body(request, desk, desk.config.body_len_max).await?;
+        if body.is_empty() { Ok(Self(T::default())) } else { read_json(&body).map(Self) }
+    }
+}
+
+/// No body, or an empty object.
+pub(crate) struct NoBody;
+
+impl FromRequest<Arc<Desk>> for NoBody {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, desk: &Arc<Desk>) -> Result<Self, Problem> {
+        #[derive(Default, serde::Deserialize)]
+        #[serde(deny_unknown_fields)]
+        struct Empty {}
+        OptionalBody::<Empty>::from_request(request, desk).await.map(|_| Self)
+    }
+}
+
+/// The whole body, unless it is longer than `len_max` or does not arrive in time.
+pub(crate) async fn read_body(request: Request, desk: &Desk, len_max: usize) -> Result<Bytes, Problem> {
+    let too_large = || {
+        let detail = format!("the body is longer than {len_max} bytes");
+        Problem::new(Code::BodyTooLarge, detail)
+    };
+    let announced = request.headers().get(header::CONTENT_LENGTH).and_then(|len| len.to_str().ok()?.parse().ok());
+    if announced.is_some_and(|len: u64| len > len_max as u64) {
+        return Err(too_large());
+    }
+    let body = Limited::new(request.into_body(), len_max).collect();
+    match tokio::time::timeout(desk.config.body_timeout, body).await {
+        Ok(Ok(body)) => Ok(body.to_bytes()),
+        Ok(Err(error)) if error.is::<LengthLimitError>() => Err(too_large()),
+        Ok(Err(error)) => Err(Problem::malformed(format!("the body was interrupted: {error}"))),
+        Err(_) => {
+            let detail = "the body did not arrive in time; nothing was done";
+            Err(Problem::new(Code::BodyTooSlow, detail))
+        }
+    }
+}
+
+/// Reads JSON; a problem names the wrong member.
+pub(crate) fn read_json<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Problem> {
+    // serde would read a list as the members in their order.
+    if bytes.trim_ascii_start().starts_with(b"[") {
+        return Err(Problem::malformed("the body is a list, and should be an object"));
+    }
+    let mut deserializer = serde_json::Deserializer::from_slice(bytes);
+    let value = serde_path_to_error::deserialize(&mut deserializer).map_err(|error| {
+        let path = error.path().to_string();
+        let reason = error.inner().to_string();
+        let detail = if path == "." { reason.clone() } else { format!("{path}: {reason}") };
+        // serde says: unknown field `seat`, expected …
+        let unknown = reason.strip_prefix("unknown field `").and_then(|rest| rest.split('`').next());
+        match unknown {
+            Some(name) => {
+                let field = match path.as_str() {
+                    "." => name.to_owned(),
+                    path if path == name || path.ends_with(&format!(".{name}")) => path.to_owned(),
+                    path => format!("{path}.{name}"),
+                };
+                Problem::new(Code::UnknownField, detail).with("field", field)
+            }
+            None if path == "." => Problem::malformed(detail),
+            None => Problem::malformed(detail).with("field", path),
+        }
+    })?;
+    deserializer.end().map_err(|error| Problem::malformed(error.to_string()))?;
+    Ok(value)
+}
+
+/// The parameters of the query string, percent-decoded. Of several with one name the first counts.
+#[derive(Debug, Default)]
+pub(crate) struct Query(Vec<(String, String)>);
+
+impl<S: Send + Sync> FromRequestParts<S> for Query {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
+        let pairs = axum::extract::Query::<Vec<(String, String)>>::from_request_parts(parts, state).await;
+        pairs.map(|pairs| Self(pairs.0)).map_err(|error| Problem::malformed(error.body_text()))
+    }
+}
+
+impl Query {
+    /// A query with one parameter.
+    pub(crate) fn of(name: &str, value: &str) -> Self {
+        Self(vec![(name.to_owned(), value.to_owned())])
+    }
+
+    pub(crate) fn text(&self, name: &str) -> Option<&str> {
+        self.0.iter().find(|(key, _)| key == name).map(|(_, value)| value.as_str()).filter(|value| !value.is_empty())
+    }
+
+    /// A parameter that is parsed as a `T`.
+    pub(crate) fn parsed<T: FromStr>(&self, name: &str) -> Result<Option<T>, Problem> {
+        let fault = || Problem::malformed(format!("the parameter {name} is not valid")).with("field", name);
+        self.text(name).map(|text| text.parse().map_err(|_| fault())).transpose()
+    }
+
+    /// A parameter that is a time in RFC 3339, or only a day, which `of_day` turns into a time.
+    pub(crate) fn time(&self, name: &str, of_day: fn(&str) -> Option<Timestamp>) -> Result<Option<Timestamp>, Problem> {
+        let fault =
+            || Problem::malformed(format!("the parameter {name} is neither a time nor a day")).with("field", name);
+        let read = |text: &str| parse_time(text).or_else(|| of_day(text));
+        self.text(name).map(|text| read(text.trim()).ok_or_else(fault)).transpose()
+    }
+}

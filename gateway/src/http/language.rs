@@ -1,0 +1,63 @@
+//! The language of a page: the one that was chosen, or the best one that the browser accepts.
+
+use super::session;
+use crate::desk::Desk;
+use crate::ground::site::Site;
+use axum::extract::FromRequestParts;
+use http::request::Parts;
+use http::{HeaderMap, header};
+use std::borrow::Cow;
+use std::convert::Infallible;
+use std::sync::Arc;
+use vestibule_web::Language;
+
+/// How long a choice is remembered: a year.
+pub(crate) const LIVES_SECS: u64 = 365 * 24 * 60 * 60;
+
+/// The language that the address sets: `?lang=de`.
+pub(crate) fn asked_for(query: &str) -> Option<Language> {
+    pairs(query).find(|(name, _)| name == "lang").and_then(|(_, code)| Language::from_code(&code))
+}
+
+/// The language of a request: the one in its address, the one chosen earlier, or the best one that the browser accepts.
+pub(crate) fn of(query: &str, headers: &HeaderMap, site: &Site) -> Language {
+    asked_for(query).unwrap_or_else(|| {
+        let accepted = headers.get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
+        Language::choose(session::cookie(headers, "lang", site).as_deref(), accepted)
+    })
+}
+
+/// The reader's language, also for responses that are not pages.
+pub(crate) struct ReaderLanguage(pub(crate) Language);
+
+impl FromRequestParts<Arc<Desk>> for ReaderLanguage {
+    type Rejection = Infallible;
+
+    async fn from_request_parts(parts: &mut Parts, desk: &Arc<Desk>) -> Result<Self, Infallible> {
+        Ok(Self(of(parts.uri.query().unwrap_or_default(), &parts.headers, &desk.site())))
+    }
+}
+
+/// The pairs of a query string.
+pub(crate) fn pairs(query: &str) -> impl Iterator<Item = (Cow<'_, str>, Cow<'_, str>)> {
+    form_urlencoded::parse(query.as_bytes())
+}
+
+/// The address without parameters that are settings.
+pub(crate) fn without_settings(path: &str, query: &str) -> String {
+    let mut rest = form_urlencoded::Serializer::new(String::new());
+    rest.extend_pairs(pairs(query).filter(|(name, _)| name != "lang" && name != "still"));
+    let rest = rest.finish();
+    if rest.is_empty() { path.to_owned() } else { format!("{path}?{rest}") }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn settings_are_no_part_of_an_address() {
+        assert_eq!(without_settings("/tickets", "lang=de&still=1"), "/tickets");
+        assert_eq!(without_settings("/", "q=a%26b&lang=de&city=K%C3%B6ln"), "/?q=a%26b&city=K%C3%B6ln");
+    }
+}

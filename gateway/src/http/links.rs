@@ -1,0 +1,17 @@
+//! Links that open on another device what somebody has in a showtime.
+
+use crate::desk::Desk;
+use crate::ground::fault::Fault;
+use crate::tokens::PlaceGrant;
+use vestibule_engine::{OrderId, Timestamp};
+
+/// The address of a link, and when it ends. With `order` it leads to the tickets of that order.
+pub(crate) async fn place_link(
+    desk: &Desk,
+    grant: PlaceGrant,
+    order: Option<OrderId>,
+) -> Result<(String, Timestamp), Fault> {
+    let (token, ends_at) = desk.tokens.place(grant).await?;
+    let query = order.map(|order| format!("?order={order}")).unwrap_or_default();
+    Ok((desk.site().url(&format!("/place/{token}{query}")), ends_at))
+}

@@ -1,0 +1,15 @@
+//! What the faces share: how a request is read, who sends it, and how an answer is written.
+
+pub(crate) mod answers;
+pub(crate) mod asker;
+pub(crate) mod connection;
+pub(crate) mod etag;
+pub(crate) mod extract;
+pub(crate) mod language;
+pub(crate) mod links;
+pub(crate) mod negotiation;
+pub(crate) mod origin;
+pub(crate) mod overview;
+pub(crate) mod problem;
+pub(crate) mod session;
+pub(crate) mod table;

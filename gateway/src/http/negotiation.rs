@@ -1,0 +1,153 @@
+//! Answers with a shared body, in the form and the encoding that a client asks for.
+
+use super::problem::Problem;
+use crate::ground::blocking::Heavy;
+use crate::ground::shared_body::{SharedBody, TaggedBody};
+use axum::body::Body;
+use axum::response::{IntoResponse, Response};
+use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
+use vestibule_api::media::Media;
+
+impl SharedBody {
+    /// A response with this body, in the encoding that the request accepts.
+    pub(crate) async fn answer(
+        &self,
+        headers: &HeaderMap,
+        heavy: &Heavy,
+        media: Media,
+        cache_control: &'static str,
+    ) -> Result<Response, Problem> {
+        let mut response = self.answer_as(headers, heavy, media.name(), cache_control).await?;
+        response.headers_mut().insert(header::VARY, HeaderValue::from_static(vary(media)));
+        Ok(response)
+    }
+
+    /// The same for a body that has only one form.
+    pub(crate) async fn answer_as(
+        &self,
+        headers: &HeaderMap,
+        heavy: &Heavy,
+        content_type: &'static str,
+        cache_control: &'static str,
+    ) -> Result<Response, Problem> {
+        let gzip = self.gzip_for(takes_gzip(headers), heavy).await?;
+        let is_gzip = gzip.is_some();
+        let mut response = (StatusCode::OK, gzip.unwrap_or_else(|| self.plain().clone())).into_response();
+        let answered = response.headers_mut();
+        let mut set = |name: HeaderName, value: &'static str| answered.insert(name, HeaderValue::from_static(value));
+        set(header::CONTENT_TYPE, content_type);
+        set(header::CACHE_CONTROL, cache_control);
+        set(header::VARY, "Accept-Encoding");
+        if is_gzip {
+            set(header::CONTENT_ENCODING, "gzip");
+        }
+        Ok(response)
+    }
+}
+
+impl TaggedBody {
+    /// An answer with its `ETag`, and without the body where `If-None-Match` has that.
+    pub(crate) async fn answer(
+        &self,
+        headers: &HeaderMap,
+        heavy: &Heavy,
+        media: Media,
+        cache_control: &'static str,
+    ) -> Result<Response, Problem> {
+        let mut response = self.body.answer(headers, heavy, media, cache_control).await?;
+        let is_gzip = response.headers().contains_key(header::CONTENT_ENCODING);
+        // Other bytes, another tag.
+        let etag = format!("\"{}{}\"", self.tag, if is_gzip { "-gzip" } else { "" });
+        if matches_etag(headers, &etag) {
+            *response.status_mut() = StatusCode::NOT_MODIFIED;
+            *response.body_mut() = Body::empty();
+            response.headers_mut().remove(header::CONTENT_TYPE);
+            response.headers_mut().remove(header::CONTENT_ENCODING);
+        }
+        response.headers_mut().insert(header::ETAG, HeaderValue::from_str(&etag).map_err(Problem::internal)?);
+        Ok(response)
+    }
+}
+
+const fn vary(media: Media) -> &'static str {
+    if matches!(media, Media::Json) { "Accept-Encoding" } else { "Accept, Accept-Encoding" }
+}
+
+/// The compact form, if the client names it and does not prefer plain JSON. `*/*` does not name it.
+pub(crate) fn media_asked(headers: &HeaderMap, compact: Media) -> Media {
+    let liking = |media: Media| weight(headers, &header::ACCEPT, media.name());
+    match liking(compact) {
+        Some(compact_liking) if compact_liking > 0.0 && compact_liking >= liking(Media::Json).unwrap_or(0.0) => compact,
+        _ => Media::FullJson,
+    }
+}
+
+/// Whether `If-None-Match` names this tag, strong or weak.
+fn matches_etag(headers: &HeaderMap, etag: &str) -> bool {
+    let values = headers.get_all(header::IF_NONE_MATCH).iter().filter_map(|value| value.to_str().ok());
+    values
+        .flat_map(|value| value.split(','))
+        .map(str::trim)
+        .any(|tag| tag == "*" || tag.strip_prefix("W/").unwrap_or(tag) == etag)
+}
+
+/// Whether the client names gzip. `*` does not count: such clients have always got the plain form.
+pub(crate) fn takes_gzip(headers: &HeaderMap) -> bool {
+    weight(headers, &header::ACCEPT_ENCODING, "gzip").is_some_and(|weight| weight > 0.0)
+}
+
+/// The weight (`q`, RFC 9110, 12.4.2) that a header gives to `wanted`; `None` if it does not name it.
+fn weight(headers: &HeaderMap, name: &HeaderName, wanted: &str) -> Option<f32> {
+    let values = headers.get_all(name).iter().filter_map(|value| value.to_str().ok());
+    values.flat_map(|value| value.split(',')).find_map(|item| {
+        let mut parts = item.split(';').map(str::trim);
+        if !parts.next()?.eq_ignore_ascii_case(wanted) {
+            return None;
+        }
+        let weight = parts.find_map(|part| part.strip_prefix("q=").or_else(|| part.strip_prefix("Q=")));
+        // A malformed weight counts as 0: the plain form is always right.
+        Some(weight.map_or(1.0, |weight| weight.parse().unwrap_or(0.0)))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn asking(name: HeaderName, value: &str) -> HeaderMap {
+        HeaderMap::from_iter([(name, HeaderValue::from_str(value).expect("a header"))])
+    }
+
+    #[test]
+    fn only_who_names_gzip_gets_it() {
+        for (value, wanted) in [
+            ("gzip", true),
+            ("br, GZIP;q=0.5", true),
+            ("deflate, gzip;q=0", false),
+            ("gzip;q=nonsense", false),
+            ("*", false),
+            ("identity", false),
+            ("", false),
+        ] {
+            assert_eq!(takes_gzip(&asking(header::ACCEPT_ENCODING, value)), wanted, "{value:?}");
+        }
+        assert!(!takes_gzip(&HeaderMap::new()));
+    }
+
+    #[test]
+    fn only_who_names_the_compact_form_gets_it() {
+        let compact = Media::CompactSeats;
+        let name = compact.name();
+        for (value, wanted) in [
+            (name.to_owned(), compact),
+            (format!("application/json;q=0.5, {name}"), compact),
+            (format!("application/json, {name};q=0.9"), Media::FullJson),
+            (format!("{name};q=0"), Media::FullJson),
+            ("*/*".to_owned(), Media::FullJson),
+            ("application/*".to_owned(), Media::FullJson),
+            (Media::CompactSeatMap.name().to_owned(), Media::FullJson),
+        ] {
+            assert_eq!(media_asked(&asking(header::ACCEPT, &value), compact), wanted, "{value:?}");
+        }
+    }
+}

@@ -1,0 +1,123 @@
+//! Origins as browsers write them: reads the public address, and tells whether a request comes from it.
+
+use crate::ground::site::Site;
+use http::{HeaderMap, HeaderValue, Uri, header};
+
+/// Why an address cannot be the public one.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("a public URL is http:// or https:// with a host, and a port if need be; nothing follows: {0:?}")]
+pub(crate) struct NotAnOrigin(String);
+
+impl Site {
+    /// A configured address.
+    pub(crate) fn new(url: &str) -> Result<Self, NotAnOrigin> {
+        origin(url).map(|origin| Self { origin, is_given: true }).ok_or_else(|| NotAnOrigin(url.to_owned()))
+    }
+
+    /// The address of the socket. Browsers may reach it by other names as well, and those are accepted too.
+    pub(crate) fn listening(url: &str) -> Result<Self, NotAnOrigin> {
+        Self::new(url).map(|site| Self { is_given: false, ..site })
+    }
+
+    /// Whether a browser sent this request from one of our own pages. Pages of other sites cannot set these headers.
+    pub(crate) fn is_source_of(&self, headers: &HeaderMap) -> bool {
+        let text = |name| {
+            let mut values = headers.get_all(name).iter();
+            values.next().filter(|_| values.next().is_none()).and_then(|value: &HeaderValue| value.to_str().ok())
+        };
+        if text(header::HeaderName::from_static("sec-fetch-site")) == Some("same-origin") {
+            return true;
+        }
+        let Some(origin) = text(header::ORIGIN) else { return false };
+        // Without a configured address, the host to which the request was sent counts as ours: cookies belong to a host
+        // too.
+        let is_asked =
+            || text(header::HOST).is_some_and(|host| origin == format!("http://{}", host.to_ascii_lowercase()));
+        origin == self.origin || (!self.is_given && is_asked())
+    }
+}
+
+fn origin(url: &str) -> Option<String> {
+    let uri: Uri = url.trim_end_matches('/').parse().ok()?;
+    let scheme = uri.scheme_str()?;
+    let own_port = match scheme {
+        "http" => 80,
+        "https" => 443,
+        _ => return None,
+    };
+    let authority = uri.authority()?;
+    let is_bare = uri.path().trim_end_matches('/').is_empty() && uri.query().is_none();
+    if !is_bare || authority.host().is_empty() || authority.as_str().contains('@') || url.contains(['?', '#']) {
+        return None;
+    }
+    let host = authority.host().to_ascii_lowercase();
+    Some(match authority.port_u16() {
+        Some(port) if port != own_port => format!("{scheme}://{host}:{port}"),
+        Some(_) => format!("{scheme}://{host}"),
+        // A colon without a port.
+        None if authority.as_str().len() > authority.host().len() => return None,
+        None => format!("{scheme}://{host}"),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_public_url_is_an_origin() {
+        for (given, origin) in [
+            ("https://Tickets.example", "https://tickets.example"),
+            ("https://tickets.example:443/", "https://tickets.example"),
+            ("http://10.0.0.7:8080", "http://10.0.0.7:8080"),
+            ("http://[::1]:80", "http://[::1]"),
+        ] {
+            assert_eq!(Site::new(given).unwrap().url("/"), format!("{origin}/"));
+        }
+        for bad in [
+            "",
+            "tickets.example",
+            "ftp://tickets.example",
+            "https://",
+            "https://a@tickets.example",
+            "https://tickets.example/shop",
+            "https://tickets.example/?a",
+            "https://tickets.example#a",
+            "https://tickets.example:",
+            "https://tickets.example:99999",
+        ] {
+            assert_eq!(Site::new(bad), Err(NotAnOrigin(bad.to_owned())), "{bad}");
+        }
+    }
+
+    #[test]
+    fn only_our_own_pages_are_our_own() {
+        let headers = |pairs: &[(&'static str, &str)]| {
+            let mut headers = HeaderMap::new();
+            for (name, value) in pairs {
+                headers.append(*name, HeaderValue::from_str(value).unwrap());
+            }
+            headers
+        };
+        let site = Site::new("https://tickets.example").unwrap();
+        assert!(site.is_source_of(&headers(&[("origin", "https://tickets.example")])));
+        assert!(site.is_source_of(&headers(&[("sec-fetch-site", "same-origin"), ("origin", "null")])));
+        for other in [
+            &[][..],
+            &[("origin", "null")],
+            &[("origin", "http://tickets.example")],
+            &[("origin", "https://tickets.example.evil.example")],
+            &[("sec-fetch-site", "same-site")],
+            &[("sec-fetch-site", "cross-site"), ("sec-fetch-site", "same-origin")],
+            &[("origin", "https://evil.example"), ("host", "evil.example")],
+            &[("referer", "https://tickets.example/")],
+        ] {
+            assert!(!site.is_source_of(&headers(other)), "{other:?}");
+        }
+
+        // A phone that reaches the socket by the machine's address.
+        let phone = headers(&[("origin", "http://192.168.1.5:8080"), ("host", "192.168.1.5:8080")]);
+        assert!(Site::listening("http://0.0.0.0:8080").unwrap().is_source_of(&phone));
+        assert!(!Site::new("http://0.0.0.0:8080").unwrap().is_source_of(&phone));
+    }
+}

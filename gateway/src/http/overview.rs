@@ -1,0 +1,61 @@
+//! The state of the cluster, as operators get it.
+
+use crate::desk::ClusterOverview;
+use vestibule_api::bodies::cluster::{ClusterBody, FollowerBody, GroupBody, LedBody, NodeBody, ReportBody};
+use vestibule_api::time::Time;
+use vestibule_cluster::admin::{Led, Trouble, is_short_of_memory, version, voters};
+
+/// An overview in the form in which both the JSON call and the page show it.
+pub(crate) fn cluster_body(seen: &ClusterOverview, may_change: bool) -> ClusterBody {
+    let overview = &seen.overview;
+    let node = |(id, (address, state)): (u64, (String, String))| {
+        let known = |bytes: u64, of: u64| (of > 0).then_some(bytes);
+        let report = overview.answers().find(|report| report.node == id).map(|report| ReportBody {
+            groups: report.groups.len(),
+            leads: overview.leads(id),
+            version: version(report).to_owned(),
+            level_max: report.level_max.max(1),
+            clock_ahead_ms: report.clock_ahead_ms,
+            clock_is_wild: report.clock_is_wild,
+            disk_full: report.disk_full,
+            disk_free_bytes: known(report.disk_free_bytes, report.disk_size_bytes),
+            disk_size_bytes: known(report.disk_size_bytes, report.disk_size_bytes),
+            log_sync_micros: report.log_sync_micros,
+            memory_used_bytes: known(report.memory_used_bytes, report.memory_limit_bytes),
+            memory_limit_bytes: known(report.memory_limit_bytes, report.memory_limit_bytes),
+            memory_short: is_short_of_memory(report),
+        });
+        NodeBody { id, address, state, report }
+    };
+    let led = |led: &Led<'_>| LedBody {
+        term: led.status.term,
+        level: led.status.level.max(1),
+        last_log_index: led.status.last_log_index,
+        voters: led.status.voters.clone(),
+        learners: led.status.learners.clone(),
+        lag: led.lag(),
+        followers: led
+            .status
+            .followers
+            .iter()
+            .filter(|follower| follower.node != led.leader.node)
+            .map(|follower| FollowerBody { node: follower.node, lag: led.lag_of(follower.node).unwrap_or_default() })
+            .collect(),
+    };
+    let groups = overview.led().into_iter().map(|(id, found)| GroupBody {
+        id: id.0,
+        wanted: overview.placements.get(&id).map(voters).unwrap_or_default(),
+        leader: found.map(|found| found.leader.node),
+        led: found.as_ref().map(led),
+    });
+    let troubles = overview.silent().into_iter().chain(overview.faults());
+    let troubles = troubles.chain(overview.filling()).chain(overview.ending());
+    ClusterBody {
+        at: Time(seen.at),
+        may_change,
+        nodes: overview.present().into_iter().map(node).collect(),
+        groups: groups.collect(),
+        troubles: troubles.map(|trouble: Trouble| trouble.to_string()).collect(),
+        outdated: overview.outdated(),
+    }
+}

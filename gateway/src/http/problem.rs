@@ -1,0 +1,200 @@
+//! Problems (RFC 9457): the error responses, and the one place that makes them of faults.
+
+use crate::ground::fault::Fault;
+use axum::response::{IntoResponse, Response};
+use http::{HeaderValue, StatusCode, header};
+use serde_json::{Map, Value, json};
+use vestibule_api::Code;
+use vestibule_api::problem::ProblemBody;
+use vestibule_api::time::time_text;
+use vestibule_engine::{Refusal, ShowtimeId};
+
+/// After how many seconds to try again to add something for which the nodes lack memory. It stays so until an operator has
+/// acted, and a client that repeats it sooner only adds to the load.
+const MEMORY_PAUSE_SECS: u32 = 60;
+/// The member that says for how many seconds a group has not answered. Waiting does not help then.
+pub(crate) const SILENT_SECONDS: &str = "silentSeconds";
+
+/// An error response.
+///
+/// As a response it has no body yet: the edge writes it, since it knows the request id.
+#[derive(Debug, Clone)]
+pub(crate) struct Problem(Box<Parts>);
+
+#[derive(Debug, Clone)]
+struct Parts {
+    status: StatusCode,
+    code: Code,
+    detail: String,
+    members: Map<String, Value>,
+    retry_after_secs: Option<u32>,
+    replayed: bool,
+}
+
+impl Problem {
+    pub(crate) fn new(code: Code, detail: impl Into<String>) -> Self {
+        let status = StatusCode::from_u16(code.status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
+        let detail = detail.into();
+        Self(Box::new(Parts { status, code, detail, members: Map::new(), retry_after_secs: None, replayed: false }))
+    }
+
+    /// The request cannot be read.
+    pub(crate) fn malformed(detail: impl Into<String>) -> Self {
+        Self::new(Code::MalformedRequest, detail)
+    }
+
+    /// A bug of ours. The cause goes to the log, not to the client.
+    pub(crate) fn internal(what: impl std::fmt::Display) -> Self {
+        Fault::internal(what).into()
+    }
+
+    /// Keeps the status with which hyper or axum has refused a request, instead of that of the code.
+    pub(crate) fn with_status(mut self, status: StatusCode) -> Self {
+        self.0.status = status;
+        self
+    }
+
+    /// Adds a member to the problem.
+    pub(crate) fn with(mut self, name: &str, value: impl Into<Value>) -> Self {
+        self.0.members.insert(name.to_owned(), value.into());
+        self
+    }
+
+    /// Marks it as the remembered reply to an earlier request.
+    fn replayed(mut self, replayed: bool) -> Self {
+        self.0.replayed = replayed;
+        self
+    }
+
+    pub(crate) fn code(&self) -> Code {
+        self.0.code
+    }
+
+    pub(crate) fn status(&self) -> StatusCode {
+        self.0.status
+    }
+
+    pub(crate) fn detail(&self) -> &str {
+        &self.0.detail
+    }
+
+    /// One of the members that [`with`](Self::with) added.
+    pub(crate) fn member(&self, name: &str) -> Option<&Value> {
+        self.0.members.get(name)
+    }
+
+    /// After how many seconds to retry, where that would help.
+    pub(crate) fn retry_after_secs(&self) -> Option<u32> {
+        self.0.retry_after_secs
+    }
+
+    /// Sets after how many seconds to retry, if the request is refused only for now and that is not set yet.
+    pub(crate) fn come_again(mut self, secs: impl FnOnce() -> u32) -> Self {
+        let is_for_now = matches!(self.0.status, StatusCode::SERVICE_UNAVAILABLE | StatusCode::TOO_MANY_REQUESTS);
+        if is_for_now && self.0.retry_after_secs.is_none() {
+            self.0.retry_after_secs = Some(secs());
+        }
+        self
+    }
+
+    /// The body as JSON, for the request with this id.
+    pub(crate) fn body(&self, request_id: &str) -> String {
+        let parts = &self.0;
+        ProblemBody::new(parts.code, parts.status.as_u16(), &parts.detail, request_id).with_members(&parts.members)
+    }
+
+    /// The response with its body, for the request with this id.
+    pub(crate) fn render(&self, request_id: &str) -> Response {
+        let parts = &self.0;
+        let mut response = (parts.status, self.body(request_id)).into_response();
+        let headers = response.headers_mut();
+        headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/problem+json"));
+        headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
+        if let Some(secs) = self.retry_after_secs() {
+            headers.insert(header::RETRY_AFTER, HeaderValue::from(secs));
+        }
+        if parts.status == StatusCode::UNAUTHORIZED {
+            headers.insert(header::WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
+        }
+        if parts.status == StatusCode::UPGRADE_REQUIRED {
+            headers.insert(header::UPGRADE, HeaderValue::from_static("websocket"));
+        }
+        if parts.replayed {
+            headers.insert("idempotency-replayed", HeaderValue::from_static("true"));
+        }
+        response
+    }
+}
+
+impl From<Fault> for Problem {
+    fn from(fault: Fault) -> Self {
+        let problem = Self::new(fault.code(), fault.to_string());
+        match fault {
+            Fault::Refused { refusal, seats, replayed } => with_facts(problem, refusal, seats).replayed(replayed),
+            Fault::OfField { field, fault } => Self::from(*fault).with("field", field),
+            Fault::CodeRequired | Fault::NoSuchCode => problem.with("field", "code"),
+            Fault::TooManyNamed { max } => problem.with("max", max),
+            Fault::NamedTwice { seats }
+            | Fault::UnknownSeats { seats }
+            | Fault::NeedNotStated { seats }
+            | Fault::SoldBefore { seats, .. } => problem.with("seats", seats),
+            Fault::UnreadSeats { line, .. } => problem.with("field", "words").with("line", line),
+            Fault::UnknownArea { area } => problem.with("area", area),
+            Fault::UnknownTimeZone { .. } => problem.with("field", "timeZone"),
+            Fault::PriceMissing { category } | Fault::UnknownCategory { category } => {
+                problem.with("field", format!("prices.{category}"))
+            }
+            Fault::DraftIncomplete { field, .. } => problem.with("field", field),
+            Fault::OnlyAccessible { replayed } => problem.with("onlyAccessible", true).replayed(replayed),
+            Fault::SeatNotHeld { seats, replayed } => problem.with("seats", seats).replayed(replayed),
+            Fault::AreaNotHeld { replayed } | Fault::NotInOrder { replayed } => problem.replayed(replayed),
+            Fault::OpeningPassed(_) => problem.with("field", "sale.opensAt"),
+            Fault::VenueTaken(others) => {
+                let named =
+                    |(id, at): (ShowtimeId, _)| json!({"showtimeId": id.to_string(), "startsAt": time_text(at)});
+                problem.with("showtimes", others.into_iter().map(named).collect::<Vec<_>>())
+            }
+            Fault::Replaced { successor } => problem.with("showtimeId", successor.to_string()),
+            Fault::UseCommand { command } => problem.with("command", command),
+            Fault::TooFewNodes { left, .. } => problem.with("left", left),
+            Fault::Cluster(_) if problem.code() == Code::ShortOfMemory => problem.come_again(|| MEMORY_PAUSE_SECS),
+            Fault::Cluster(error) => match error.silent_for() {
+                Some(silent) => problem.with(SILENT_SECONDS, silent.as_secs()),
+                None => problem,
+            },
+            _ => problem,
+        }
+    }
+}
+
+/// Adds what a refusal says as members. `seats` are the names of those that it is about.
+fn with_facts(problem: Problem, refusal: Refusal, seats: Vec<String>) -> Problem {
+    match refusal {
+        Refusal::OutOfBounds { field, .. } => problem.with("field", field),
+        Refusal::NoSuchSeat(_) | Refusal::SeatsUnavailable { .. } | Refusal::LeavesOrphan { .. } => {
+            problem.with("seats", seats)
+        }
+        Refusal::VersionMismatch { expected, actual } => problem.with("expected", expected).with("actual", actual),
+        Refusal::WrongQueueState { state, opens_at } => {
+            problem.with("state", state.as_str()).with("opensAt", opens_at.map(time_text))
+        }
+        Refusal::NotCalledYet { ahead } => problem.with("ahead", ahead),
+        Refusal::TooManySeats { max } => problem.with("max", max),
+        Refusal::DrawAnnounced { opens_at } => problem.with("opensAt", time_text(opens_at)),
+        Refusal::AddressLimit { max, taken } | Refusal::BuyerLimit { max, taken } => {
+            problem.with("max", max).with("taken", taken)
+        }
+        Refusal::MoreThanDue { due } => problem.with("due", due),
+        Refusal::AreaFull { available } => problem.with("available", available),
+        Refusal::WrongOrderState { state } => problem.with("state", state.as_str()),
+        _ => problem,
+    }
+}
+
+impl IntoResponse for Problem {
+    fn into_response(self) -> Response {
+        let mut response = self.status().into_response();
+        response.extensions_mut().insert(self);
+        response
+    }
+}

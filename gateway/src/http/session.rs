@@ -1,0 +1,321 @@
+//! Cookies: how a browser says whose requests it sends.
+//!
+//! | Cookie             | Holds |
+//! |--------------------|-------|
+//! | `session`          | an access token of the person whose browser this is |
+//! | `organiser`        | an access token of an organiser; only what is for organisers reads it |
+//! | `place-showtime_…` | a place token: what somebody has in that showtime, opened on another device of theirs |
+//! | `code-showtime_…`  | a code that opens a channel of that showtime |
+//!
+//! On https their names begin with `__Host-`, so that no other host can set them. If a request has a bearer token,
+//! cookies are ignored.
+
+use super::problem::Problem;
+use crate::desk::Desk;
+use crate::ground::site::Site;
+use crate::tokens::{Caller, Grant, Verified};
+use axum::extract::{FromRequestParts, RawPathParams};
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use cookie::{Cookie, SameSite};
+use http::request::Parts;
+use http::{HeaderMap, HeaderValue, header};
+use std::collections::BTreeMap;
+use std::str::FromStr;
+use std::sync::Arc;
+use vestibule_api::Code;
+use vestibule_engine::{GroupId, HoldId, OrderId, OrganisationId, Role, ShowtimeId, TicketId, UserId};
+
+/// The longest that browsers keep a cookie, and that any gateway accepts a token: 400 days.
+const SESSION_SECS: u64 = 400 * 24 * 60 * 60;
+/// Replicas learn of a change after a moment. For so many seconds after one, the pages of its author are read from a
+/// replica that has applied it.
+const SEEN_SECS: u64 = 60;
+/// The name of the cookie of organisers.
+const ORGANISER: &str = "organiser";
+/// Organisers who do nothing for so many seconds have to sign in again: an hour.
+const IDLE_SECS_MAX: u64 = 60 * 60;
+/// Organisers have to sign in again after so many seconds in any case: a day.
+const SIGNED_IN_SECS_MAX: u64 = 24 * 60 * 60;
+/// The age at which the cookie of an organiser is renewed, in seconds.
+const RENEW_SECS: u64 = 5 * 60;
+/// The most place cookies, and the most code cookies, that are read from one browser.
+const PLACES_MAX: usize = 16;
+
+/// The cookies of a request that are ours.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Session {
+    own: Option<String>,
+    places: Vec<(ShowtimeId, String)>,
+}
+
+impl Session {
+    pub(crate) fn read(headers: &HeaderMap, site: &Site) -> Self {
+        let mut session = Self::default();
+        for (name, value) in cookies(headers) {
+            let Some(name) = own_name(&name, site) else { continue };
+            let place = name.strip_prefix("place-").map(ShowtimeId::from_str);
+            match place {
+                None if name == "session" => session.own = Some(value),
+                Some(Ok(showtime)) if session.places.len() < PLACES_MAX => session.places.push((showtime, value)),
+                _ => {}
+            }
+        }
+        session
+    }
+
+    /// The person whose browser this is, if the token is valid.
+    pub(crate) async fn own(&self, desk: &Desk) -> Result<Option<Verified>, Problem> {
+        let Some(token) = &self.own else { return Ok(None) };
+        let verified = believed(desk, token).await?;
+        Ok(verified.filter(|verified| matches!(verified.caller.grant, Grant::Access { .. })))
+    }
+
+    /// The owner of what was opened here in this showtime from another device.
+    async fn place(&self, desk: &Desk, showtime: ShowtimeId) -> Result<Option<Verified>, Problem> {
+        let Some((_, token)) = self.places.iter().find(|(of, _)| *of == showtime) else { return Ok(None) };
+        let verified = believed(desk, token).await?;
+        Ok(verified.filter(|v| matches!(v.caller.grant, Grant::Place { showtime: of, .. } if of == showtime)))
+    }
+
+    /// The caller, for a request with these path parameters.
+    pub(crate) async fn caller(&self, desk: &Desk, params: &RawPathParams) -> Result<Option<Caller>, Problem> {
+        if !self.places.is_empty()
+            && let Some(showtime) = showtime_of(desk, params).await?
+            && let Some(verified) = self.place(desk, showtime).await?
+        {
+            return Ok(Some(verified.caller));
+        }
+        Ok(self.own(desk).await?.map(|verified| verified.caller))
+    }
+}
+
+/// An invalid token counts as none: the browser cannot do anything about it.
+async fn believed(desk: &Desk, token: &str) -> Result<Option<Verified>, Problem> {
+    match desk.tokens.verify(token).await {
+        Ok(verified) => Ok(Some(Verified { caller: Caller { by_cookie: true, ..verified.caller }, ..verified })),
+        Err(fault) if fault.is_accident() => Err(fault.into()),
+        Err(_) => Ok(None),
+    }
+}
+
+/// The showtime that a request is about, as far as its path says.
+async fn showtime_of(desk: &Desk, params: &RawPathParams) -> Result<Option<ShowtimeId>, Problem> {
+    for (name, value) in params {
+        match name {
+            "showtime" => return Ok(value.parse().ok()),
+            "ticket" => return Ok(value.parse().ok().map(|ticket: TicketId| ticket.showtime)),
+            "hold" => {
+                let Ok(hold) = value.parse::<HoldId>() else { return Ok(None) };
+                return Ok(desk.showtime_of_hold(hold).await?);
+            }
+            "order" => {
+                let Ok(order) = value.parse::<OrderId>() else { return Ok(None) };
+                return Ok(desk.showtime_of_order(order).await?);
+            }
+            _ => {}
+        }
+    }
+    Ok(None)
+}
+
+impl FromRequestParts<Arc<Desk>> for Caller {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, desk: &Arc<Desk>) -> Result<Self, Problem> {
+        // The guard of the route may have checked this already.
+        if let Some(caller) = parts.extensions.get::<Self>() {
+            return Ok(*caller);
+        }
+        let missing = || Problem::new(Code::TokenRequired, "this needs a token: Authorization: Bearer …");
+        if parts.headers.contains_key(header::AUTHORIZATION) {
+            let token = bearer(&parts.headers)?.ok_or_else(missing)?;
+            return Ok(desk.tokens.verify(token).await?.caller);
+        }
+        let site = desk.site();
+        let session = Session::read(&parts.headers, &site);
+        if session.own.is_none() && session.places.is_empty() {
+            return Err(missing());
+        }
+        if !parts.method.is_safe() {
+            must_be_ours(&site, &parts.headers)?;
+        }
+        let params = RawPathParams::from_request_parts(parts, desk).await;
+        let params = params.map_err(|error| Problem::malformed(error.body_text()))?;
+        session.caller(desk, &params).await?.ok_or_else(missing)
+    }
+}
+
+/// The organiser who sends a request that anybody may send, if it is one: they see more of their own house.
+pub(crate) struct AnyOrganiser(pub(crate) Option<Caller>);
+
+impl FromRequestParts<Arc<Desk>> for AnyOrganiser {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, desk: &Arc<Desk>) -> Result<Self, Problem> {
+        if let Some((caller, _)) = organiser(desk, parts).await? {
+            return Ok(Self(Some(caller)));
+        }
+        let has_token = parts.headers.contains_key(header::AUTHORIZATION);
+        // A caller whose token is not valid sees what everybody sees.
+        let caller = if has_token { Caller::from_request_parts(parts, desk).await.ok() } else { None };
+        Ok(Self(caller.filter(|caller| caller.organiser().is_ok())))
+    }
+}
+
+/// The organiser who is signed in here, and a new cookie if theirs is due for renewal. `None` if the request has a
+/// token, which takes precedence.
+pub(crate) async fn organiser(desk: &Desk, parts: &Parts) -> Result<Option<(Caller, Option<HeaderValue>)>, Problem> {
+    let site = desk.site();
+    let token = cookie(&parts.headers, ORGANISER, &site);
+    let Some(token) = token.filter(|_| !parts.headers.contains_key(header::AUTHORIZATION)) else { return Ok(None) };
+    let Some(verified) = believed(desk, &token).await? else { return Ok(None) };
+    if !parts.method.is_safe() {
+        must_be_ours(&site, &parts.headers)?;
+    }
+    let is_old = desk.tokens.now_secs() >= verified.issued_at.saturating_add(RENEW_SECS);
+    let cookie = match (verified.caller.grant, verified.signed_in_at) {
+        (Grant::Access { role, organisation }, Some(signed_in_at)) if is_old => {
+            organiser_cookie(desk, verified.caller.user, role, organisation, signed_in_at).await?
+        }
+        _ => None,
+    };
+    Ok(Some((verified.caller, cookie)))
+}
+
+/// The cookie of an organiser who signed in at that time, in seconds since 1970. `None` once that is too long ago.
+pub(crate) async fn organiser_cookie(
+    desk: &Desk,
+    user: UserId,
+    role: Role,
+    organisation: Option<OrganisationId>,
+    signed_in_at: u64,
+) -> Result<Option<HeaderValue>, Problem> {
+    let left = signed_in_at.saturating_add(SIGNED_IN_SECS_MAX).saturating_sub(desk.tokens.now_secs());
+    if left == 0 {
+        return Ok(None);
+    }
+    let lives_secs = left.min(IDLE_SECS_MAX);
+    let token = desk.tokens.signed_in(lives_secs, user, role, organisation, signed_in_at).await?;
+    strict_cookie(ORGANISER, &token, lives_secs, &desk.site()).map(Some)
+}
+
+/// A cookie that signs the organiser out.
+pub(crate) fn no_organiser(site: &Site) -> Result<HeaderValue, Problem> {
+    strict_cookie(ORGANISER, "", 0, site)
+}
+
+/// The bearer token, if the header has one. More than one header is refused.
+fn bearer(headers: &HeaderMap) -> Result<Option<&str>, Problem> {
+    let mut values = headers.get_all(header::AUTHORIZATION).iter();
+    let value = values.next();
+    if values.next().is_some() {
+        return Err(Problem::new(Code::InvalidToken, "there is more than one Authorization header"));
+    }
+    let parts = value.and_then(|value| value.to_str().ok()?.split_once(' '));
+    Ok(parts.filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer")).map(|(_, token)| token.trim()))
+}
+
+/// Refuses requests that a page of another site made the browser send: the cookies come along with those too.
+pub(crate) fn must_be_ours(site: &Site, headers: &HeaderMap) -> Result<(), Problem> {
+    if site.is_source_of(headers) {
+        return Ok(());
+    }
+    Err(Problem::new(Code::ForeignOrigin, "this was not sent from a page of this site"))
+}
+
+/// The cookie with an access token of `user`, who is a guest.
+pub(crate) async fn guest_cookie(desk: &Desk, user: UserId) -> Result<HeaderValue, Problem> {
+    let token = desk.tokens.access_for(SESSION_SECS, user, Role::Guest, None).await?;
+    set_cookie("session", &token, SESSION_SECS, &desk.site())
+}
+
+/// A new cookie for a guest, once half of the token's lifetime is over.
+///
+/// Everybody who came to the same sale a year ago comes to the next one with such a token, at the same moment. So until a
+/// tenth of its lifetime is left, it is renewed only while nobody waits for a signature.
+pub(crate) async fn renewed(desk: &Desk, own: &Verified) -> Result<Option<HeaderValue>, Problem> {
+    let lives = own.expires_at.saturating_sub(own.issued_at);
+    let left = own.expires_at.saturating_sub(desk.tokens.now_secs());
+    let is_guest = matches!(own.caller.grant, Grant::Access { role: Role::Guest, .. });
+    if !is_guest || left > lives / 2 || (left > lives / 10 && desk.heavy.is_busy()) {
+        return Ok(None);
+    }
+    guest_cookie(desk, own.caller.user).await.map(Some)
+}
+
+/// The cookie with a place token from another device. It lives as long as the token.
+pub(crate) fn place_cookie(
+    desk: &Desk,
+    showtime: ShowtimeId,
+    token: &str,
+    expires_at: u64,
+) -> Result<HeaderValue, Problem> {
+    let lives_secs = expires_at.saturating_sub(desk.tokens.now_secs());
+    set_cookie(&format!("place-{showtime}"), token, lives_secs, &desk.site())
+}
+
+/// The cookie with a code that opens a channel, until the code ends.
+pub(crate) fn code_cookie(desk: &Desk, showtime: ShowtimeId, code: &str, ends_at: u64) -> Result<HeaderValue, Problem> {
+    let lives_secs = ends_at.saturating_sub(desk.tokens.now_secs()).min(SESSION_SECS);
+    // The name of a channel may hold characters that a cookie may not.
+    set_cookie(&format!("code-{showtime}"), &BASE64_URL_SAFE_NO_PAD.encode(code), lives_secs, &desk.site())
+}
+
+/// The codes that a browser has, by showtime.
+pub(crate) fn kept_codes(headers: &HeaderMap, site: &Site) -> BTreeMap<ShowtimeId, String> {
+    let read = |(name, value): (String, String)| {
+        let showtime = own_name(&name, site)?.strip_prefix("code-")?.parse().ok()?;
+        Some((showtime, String::from_utf8(BASE64_URL_SAFE_NO_PAD.decode(value).ok()?).ok()?))
+    };
+    cookies(headers).filter_map(read).take(PLACES_MAX).collect()
+}
+
+/// Tells a browser the log index of its last change, so that its pages are read from a replica that has applied it.
+pub(crate) fn seen_cookie(group: GroupId, index: u64, site: &Site) -> Result<HeaderValue, Problem> {
+    set_cookie("seen", &format!("{}.{index}", group.0), SEEN_SECS, site)
+}
+
+/// A cookie that lives for so many seconds. Scripts cannot read it, and forms of other sites do not send it.
+pub(crate) fn set_cookie(name: &str, value: &str, lives_secs: u64, site: &Site) -> Result<HeaderValue, Problem> {
+    cookie_of(name, value, lives_secs, SameSite::Lax, site)
+}
+
+/// The same; links on other sites do not send it either.
+fn strict_cookie(name: &str, value: &str, lives_secs: u64, site: &Site) -> Result<HeaderValue, Problem> {
+    cookie_of(name, value, lives_secs, SameSite::Strict, site)
+}
+
+fn cookie_of(
+    name: &str,
+    value: &str,
+    lives_secs: u64,
+    same_site: SameSite,
+    site: &Site,
+) -> Result<HeaderValue, Problem> {
+    let name = if site.is_https() { format!("__Host-{name}") } else { name.to_owned() };
+    let lives = cookie::time::Duration::seconds(i64::try_from(lives_secs).unwrap_or(i64::MAX));
+    let cookie = Cookie::build((name, value))
+        .path("/")
+        .http_only(true)
+        .same_site(same_site)
+        .secure(site.is_https())
+        .max_age(lives);
+    HeaderValue::from_str(&cookie.to_string()).map_err(Problem::internal)
+}
+
+/// The value of one of our cookies.
+pub(crate) fn cookie(headers: &HeaderMap, name: &str, site: &Site) -> Option<String> {
+    cookies(headers).find(|(full, _)| own_name(full, site) == Some(name)).map(|(_, value)| value)
+}
+
+/// A cookie's name without the prefix; `None` if it lacks the prefix that our address requires.
+fn own_name<'a>(name: &'a str, site: &Site) -> Option<&'a str> {
+    if site.is_https() { name.strip_prefix("__Host-") } else { Some(name) }
+}
+
+fn cookies(headers: &HeaderMap) -> impl Iterator<Item = (String, String)> + '_ {
+    let values = headers.get_all(header::COOKIE).iter().filter_map(|value| value.to_str().ok());
+    let cookies = values.flat_map(Cookie::split_parse).filter_map(Result::ok);
+    cookies.map(|cookie| (cookie.name().to_owned(), cookie.value().to_owned()))
+}

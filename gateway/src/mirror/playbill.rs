@@ -1,0 +1,150 @@
+//! Single events with their showtimes, and the cache of those that pages show.
+
+use crate::ground::fault::{Fault, no_such_event};
+use crate::ground::flights::Flights;
+use lru::LruCache;
+use parking_lot::Mutex;
+use std::collections::{BTreeMap, BTreeSet};
+use std::num::NonZeroUsize;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::Instant;
+use vestibule_cluster::{ClusterCalls, Consistency};
+use vestibule_engine::{
+    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, GroupId, OrganisationId, ShowtimeRecord,
+    ShowtimeState, VenueId,
+};
+
+/// How many events are cached for pages.
+const BILL_MAX: usize = 1_024;
+
+/// How long an event is cached.
+const BILL_AGE_MAX: Duration = Duration::from_secs(10);
+
+/// For how many venues of one event the time zone is looked up. Times at other venues are shown in UTC.
+const ZONES_MAX: usize = 100;
+
+/// Events as they were last read, and when.
+type Bills = Mutex<LruCache<EventId, (Arc<OnTheBill>, Instant)>>;
+
+/// Events that were shown lately. Every page of a showtime needs its event, which seldom changes.
+pub(crate) struct Playbill {
+    known: Arc<Bills>,
+    reading: Flights<EventId, Arc<OnTheBill>>,
+}
+
+/// An event with its showtimes, by start.
+#[derive(Debug)]
+pub(crate) struct OnTheBill {
+    pub(crate) event: Box<EventEntry>,
+    pub(crate) showtimes: Vec<ShowtimeRecord>,
+    /// The time zones of its venues, as far as they are set.
+    zones: BTreeMap<VenueId, String>,
+}
+
+impl OnTheBill {
+    /// The showtimes that buyers may choose from: not those that others have replaced.
+    pub(crate) fn on_offer(&self) -> impl Iterator<Item = &ShowtimeRecord> {
+        self.showtimes.iter().filter(|showtime| showtime.state != ShowtimeState::Archived)
+    }
+
+    /// The IANA name of a venue's time zone.
+    pub(crate) fn zone(&self, venue: VenueId) -> Option<&str> {
+        self.zones.get(&venue).map(String::as_str)
+    }
+}
+
+impl Default for Playbill {
+    fn default() -> Self {
+        let known = LruCache::new(NonZeroUsize::new(BILL_MAX).unwrap_or(NonZeroUsize::MIN));
+        Self { known: Arc::new(Mutex::new(known)), reading: Flights::default() }
+    }
+}
+
+impl Playbill {
+    /// An event with its showtimes as pages show them: up to ten seconds old, and older while the directory does not
+    /// answer.
+    pub(crate) async fn event(&self, cluster: &ClusterCalls, id: EventId) -> Result<Arc<OnTheBill>, Fault> {
+        let known = self.known.lock().get(&id).cloned();
+        if let Some((bill, read_at)) = &known
+            && (read_at.elapsed() < BILL_AGE_MAX || cluster.is_silent(GroupId::DIRECTORY))
+        {
+            return Ok(Arc::clone(bill));
+        }
+        let (cluster, bills) = (cluster.clone(), Arc::clone(&self.known));
+        let read = || async move {
+            let bill = Arc::new(read_bill(&cluster, id).await?);
+            bills.lock().put(id, (Arc::clone(&bill), Instant::now()));
+            Ok(bill)
+        };
+        match (self.reading.join(id, read).await, known) {
+            (Ok(bill), _) => Ok(bill),
+            // An old version is better than none. It is kept as long as a fresh one before the next try.
+            (Err(fault), Some((bill, _))) if fault.is_accident() => {
+                self.known.lock().put(id, (Arc::clone(&bill), Instant::now()));
+                Ok(bill)
+            }
+            (Err(fault), _) => {
+                self.known.lock().pop(&id);
+                Err(fault)
+            }
+        }
+    }
+
+    /// Drops an event, because it has changed.
+    pub(crate) fn forget(&self, id: EventId) {
+        self.reading.forget(&id);
+        self.known.lock().pop(&id);
+    }
+}
+
+async fn read_bill(cluster: &ClusterCalls, id: EventId) -> Result<OnTheBill, Fault> {
+    let (event, showtimes) = read_event(cluster, id, |_| false).await?;
+    let venues: BTreeSet<VenueId> = showtimes.iter().map(|showtime| showtime.venue).collect();
+    let mut zones = BTreeMap::new();
+    for &venue in venues.iter().take(ZONES_MAX) {
+        let query = DirectoryQuery::VenueDetails(venue);
+        // Nodes of an older version know neither this query nor time zones.
+        if let Ok(DirectoryAnswer::VenueDetails(Some(details))) =
+            cluster.ask_directory(&query, Consistency::AppliedMin(0)).await
+            && let Some(zone) = details.time_zone
+        {
+            zones.insert(venue, zone);
+        }
+    }
+    Ok(OnTheBill { event, showtimes, zones })
+}
+
+/// An event with its showtimes, by start, without those that are still being set up. An event that has only drafts is found
+/// only if its house `is_own`.
+pub(crate) async fn read_event(
+    cluster: &ClusterCalls,
+    id: EventId,
+    is_own: impl FnOnce(OrganisationId) -> bool,
+) -> Result<(Box<EventEntry>, Vec<ShowtimeRecord>), Fault> {
+    let pick = |answer| match answer {
+        DirectoryAnswer::Event(event) => event,
+        _ => None,
+    };
+    let found = cluster.find_in_directory(&DirectoryQuery::Event(id), pick).await?;
+    let (event, position) = found.ok_or_else(no_such_event)?;
+    let (query, consistency) = (DirectoryQuery::Showtimes(id), Consistency::AppliedMin(position.index));
+    let DirectoryAnswer::Showtimes(mut showtimes) = cluster.ask_directory(&query, consistency).await? else {
+        return Err(Fault::internal("asking for showtimes gave something else"));
+    };
+
+    if showtimes.is_empty() && !is_own(event.organisation) && !is_listed(cluster, id, consistency).await? {
+        return Err(no_such_event());
+    }
+    showtimes.retain(|showtime| showtime.state != ShowtimeState::Provisioning);
+    Ok((event, showtimes))
+}
+
+/// Whether an event is in the public list.
+async fn is_listed(cluster: &ClusterCalls, id: EventId, consistency: Consistency) -> Result<bool, Fault> {
+    let just_this = EventFilter { after: Some(EventId(id.0.saturating_sub(1))), limit: 1, ..EventFilter::default() };
+    match cluster.ask_directory(&DirectoryQuery::Events(just_this), consistency).await? {
+        DirectoryAnswer::Events { events, .. } => Ok(events.iter().any(|event| event.event == id)),
+        _ => Err(Fault::internal("asking for events gave something else")),
+    }
+}

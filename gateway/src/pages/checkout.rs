@@ -1,0 +1,64 @@
+//! The form that pays: for a hold, and again for an order that is not paid.
+
+use super::form::Form;
+use super::scene::{Scene, path_of};
+use super::seats::hold_view;
+use super::visit::notice_of;
+use crate::desk::Desk;
+use crate::ground::idempotency::digest;
+use crate::http::problem::Problem;
+use vestibule_api::Code;
+use vestibule_api::hex::hex;
+use vestibule_engine::{BUYER_LEN_MAX, HoldView};
+use vestibule_web::views::{Checkout, FieldProblem, Notice, Pay, TestCard, Typed};
+
+/// The longest e-mail address (RFC 5321).
+const EMAIL_LEN_MAX: usize = 254;
+
+/// The page on which a hold is paid.
+pub(super) fn checkout(desk: &Desk, scene: &Scene, hold: &HoldView, refused: Option<(&Form, &Problem)>) -> Checkout {
+    Checkout {
+        show: scene.show.clone(),
+        hold: hold_view(scene, hold),
+        pay: pay_form(desk, refused, None),
+        seats_href: path_of(scene.showtime.id()),
+    }
+}
+
+/// The fields of a payment form with what was typed, and what is wrong with each.
+pub(super) fn pay_form(desk: &Desk, refused: Option<(&Form, &Problem)>, email: Option<&str>) -> Pay {
+    let typed = |name: &str| {
+        let Some((form, problem)) = refused else { return Typed::default() };
+        let value = form.text(name).to_owned();
+        let field = problem.member("field").and_then(|field| field.as_str());
+        // Empty fields are reported at once, even if another check failed first.
+        let is_at_fault =
+            value.is_empty() || field == Some(name) || (name == "card" && problem.code() == Code::UnknownCard);
+        let fault = match name {
+            _ if value.is_empty() => FieldProblem::Missing,
+            "email" if !value.contains('@') => FieldProblem::NoAt,
+            "email" if value.len() > EMAIL_LEN_MAX => FieldProblem::TooLong,
+            "name" if value.len() > BUYER_LEN_MAX => FieldProblem::TooLong,
+            _ => FieldProblem::Wrong,
+        };
+        Typed { value, problem: is_at_fault.then_some(fault) }
+    };
+    let cards = desk.payments.test_cards().iter();
+    Pay {
+        name: if email.is_some() { Typed::default() } else { typed("name") },
+        email: email.map_or_else(|| typed("email"), |email| Typed { value: email.to_owned(), problem: None }),
+        card: typed("card"),
+        cards: cards.map(|&(token, pays)| TestCard { token: token.to_owned(), pays }).collect(),
+    }
+}
+
+/// A short hash of what a hold has. The page to pay sends it back.
+pub(super) fn mark(hold: &HoldView) -> String {
+    hex(&digest(&[&vestibule_engine::codec::encode(&hold.places)])[..8])
+}
+
+/// The message at the top of the page after a refused form; `None` if a field shows the reason.
+pub(super) fn notice_beside(pay: &Pay, problem: &Problem) -> Option<Notice> {
+    let is_beside = [&pay.name, &pay.email, &pay.card].iter().any(|field| field.problem.is_some());
+    if is_beside { None } else { notice_of(problem) }
+}

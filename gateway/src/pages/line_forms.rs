@@ -1,0 +1,56 @@
+//! The forms on the page of a line.
+
+use super::form::Form;
+use super::scene::path_of;
+use super::showtime::{Refused, again};
+use super::visit::{Confirmation, Visit, patiently};
+use crate::ground::fault::no_such_ticket;
+use crate::http::extract::{Id, Query};
+use crate::http::problem::Problem;
+use axum::response::Response;
+use vestibule_api::Code;
+use vestibule_engine::{ShowtimeId, TicketId};
+
+/// `POST /showtimes/{id}/join`
+pub(super) async fn join(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
+    let caller = visit.sender(&form).await?;
+    let desk = visit.desk.clone();
+    match patiently(|| desk.join_queue(caller, id, &form.key)).await {
+        Ok(done) => visit.go_on(&path_of(id), Some((id.group(), done.index)), None),
+        // Without a line, the visitor goes straight to the seats.
+        Err(problem) if problem.code() == Code::NoLine => visit.go_on(&path_of(id), None, None),
+        Err(problem) => again(id, visit, &Query::default(), Refused { problem, form: &form }).await,
+    }
+}
+
+/// `POST /showtimes/{id}/claim`
+pub(super) async fn claim(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> Result<Response, Problem> {
+    let (desk, caller, ticket) = (visit.desk.clone(), visit.known()?, ticket_of(id, &form)?);
+    match patiently(|| desk.claim_admission(caller, ticket, &form.key)).await {
+        Ok(done) => visit.go_on(&path_of(id), Some((id.group(), done.index)), None),
+        Err(problem) => again(id, visit, &Query::default(), Refused { problem, form: &form }).await,
+    }
+}
+
+/// `POST /showtimes/{id}/leave`
+pub(super) async fn leave(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> Result<Response, Problem> {
+    let (desk, caller, ticket) = (visit.desk.clone(), visit.known()?, ticket_of(id, &form)?);
+    match patiently(|| desk.leave_queue(caller, ticket, &form.key)).await {
+        Ok(done) => visit.go_on(&path_of(id), Some((id.group(), done.index)), Some(Confirmation::Left)),
+        Err(problem) => again(id, visit, &Query::default(), Refused { problem, form: &form }).await,
+    }
+}
+
+/// `POST /showtimes/{id}/stay`: more time to choose seats.
+pub(super) async fn stay(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> Result<Response, Problem> {
+    let (desk, caller, ticket) = (visit.desk.clone(), visit.known()?, ticket_of(id, &form)?);
+    match patiently(|| desk.extend_session(caller, ticket, &form.key)).await {
+        Ok(done) => visit.go_on(&path_of(id), Some((id.group(), done.index)), Some(Confirmation::Staying)),
+        Err(problem) => again(id, visit, &Query::default(), Refused { problem, form: &form }).await,
+    }
+}
+
+fn ticket_of(showtime: ShowtimeId, form: &Form) -> Result<TicketId, Problem> {
+    let ticket = form.parsed::<TicketId>("ticket").filter(|ticket| ticket.showtime == showtime);
+    Ok(ticket.ok_or_else(no_such_ticket)?)
+}

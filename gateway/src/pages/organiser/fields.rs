@@ -1,0 +1,41 @@
+//! Reads the fields of organisers' forms.
+
+use crate::pages::form::Form;
+use std::collections::BTreeMap;
+use vestibule_seatlist::whole_number as whole;
+use vestibule_web::views::Wrong;
+
+/// Errors by field.
+pub(super) type Wrongs = BTreeMap<String, Wrong>;
+
+/// The value of a field: as typed, or else as saved.
+pub(super) fn typed(form: Option<&Form>, name: &str, kept: impl FnOnce() -> String) -> String {
+    form.map_or_else(kept, |form| form.text(name).to_owned())
+}
+
+/// A whole number from a form, within bounds.
+pub(super) fn number(form: &Form, name: &str, max: u32, wrong: &mut Wrongs) -> u32 {
+    match whole(form.text(name)).filter(|number| (1..=max).contains(number)) {
+        Some(number) => number,
+        None => {
+            let what = if form.text(name).is_empty() { Wrong::Needed } else { Wrong::Number };
+            wrong.insert(name.to_owned(), what);
+            1
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::whole;
+
+    #[test]
+    fn numbers_are_read_as_people_write_them() {
+        for text in ["1204", "1,204", "1.204", "1 204", "1\u{202f}204", "1’204"] {
+            assert_eq!(whole(text), Some(1_204), "{text}");
+        }
+        for text in ["", "1,2", "12,04", "1204,500", "-1", "six", "1,,204", "99999999999"] {
+            assert_eq!(whole(text), None, "{text}");
+        }
+    }
+}

@@ -1,0 +1,63 @@
+//! The steps of the planner, and their addresses.
+
+use crate::desk::Gap;
+use vestibule_engine::ShowtimeId;
+use vestibule_web::views::PlanStep;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Step {
+    Show,
+    Venue,
+    Prices,
+    Schedule,
+    Limits,
+    Review,
+}
+
+impl Step {
+    const ALL: [(&'static str, Self); 6] = [
+        ("show", Self::Show),
+        ("house", Self::Venue),
+        ("prices", Self::Prices),
+        ("schedule", Self::Schedule),
+        ("limits", Self::Limits),
+        ("review", Self::Review),
+    ];
+
+    pub(super) fn of(name: &str) -> Option<Self> {
+        Self::ALL.iter().find(|(other, _)| *other == name).map(|(_, step)| *step)
+    }
+
+    pub(super) fn name(self) -> &'static str {
+        Self::ALL.iter().find(|(_, step)| *step == self).map_or("review", |(name, _)| name)
+    }
+
+    pub(super) fn next(self) -> Self {
+        Self::ALL.iter().skip_while(|(_, step)| *step != self).nth(1).map_or(Self::Review, |(_, step)| *step)
+    }
+
+    pub(super) fn of_view(now: &PlanStep) -> Self {
+        match now {
+            PlanStep::Show(_) => Self::Show,
+            PlanStep::House(_) => Self::Venue,
+            PlanStep::Prices(_) => Self::Prices,
+            PlanStep::Schedule(_) => Self::Schedule,
+            PlanStep::Limits(_) => Self::Limits,
+            PlanStep::Review(_) => Self::Review,
+        }
+    }
+
+    /// The step in which the missing value can be entered.
+    pub(super) fn of_gap(gap: &Gap) -> Self {
+        match gap {
+            Gap::Title | Gap::Date | Gap::Passed(_) => Self::Show,
+            Gap::Venue => Self::Venue,
+            Gap::Price(_) => Self::Prices,
+            Gap::OpensLate | Gap::Ended => Self::Schedule,
+        }
+    }
+}
+
+pub(super) fn path_of(id: ShowtimeId, step: Step) -> String {
+    format!("/organiser/drafts/{id}/{}", step.name())
+}

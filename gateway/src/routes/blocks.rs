@@ -1,0 +1,73 @@
+//! Seats that are kept back.
+
+use crate::desk::{Desk, seat_ids};
+use crate::ground::idempotency::IdempotencyKey;
+use crate::http::answers::{json, replayed};
+use crate::http::extract::{Body, Id};
+use crate::http::problem::Problem;
+use crate::tokens::Caller;
+use axum::extract::State;
+use axum::response::Response;
+use http::StatusCode;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use vestibule_api::bodies::kept_back::{BlockBody, BlockInput, BlockList, SeatsNamed, UnblockInput};
+use vestibule_engine::{SeatId, ShowtimeId};
+
+/// `GET /showtimes/{id}/blocks`
+pub(super) async fn list(
+    State(desk): State<Arc<Desk>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+) -> Result<Response, Problem> {
+    let (showtime, blocks) = desk.see_blocks(caller, id).await?;
+    let items = blocks.iter().map(|block| BlockBody {
+        reason: &block.reason,
+        channel: block.channel.as_deref(),
+        seats: showtime.layout.labels(&block.seats),
+    });
+    json(StatusCode::OK, &BlockList { items: items.collect() })
+}
+
+/// `POST /showtimes/{id}/blocks`
+pub(super) async fn block(
+    State(desk): State<Arc<Desk>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<BlockInput>,
+) -> Result<Response, Problem> {
+    let (_, showtime) = desk.own_showtime(caller, id).await?;
+    let seats = seat_ids(&input.seats, &showtime.layout)?;
+    let others = desk.kept_otherwise(caller, id, &seats, (&input.reason, input.channel.as_deref())).await?;
+    let how = (input.reason, input.channel);
+    let done = match input.only_free {
+        true => desk.block_free_seats(caller, id, seats, how, &key).await?,
+        false => desk.block_seats(caller, id, seats, how, &key).await?,
+    };
+    let label = |&seat: &SeatId| showtime.layout.index.label(seat).map(str::to_owned);
+    let taken: Vec<String> = done.value.taken.iter().filter_map(label).collect();
+    let seats = input.seats.into_iter().filter(|seat| !taken.contains(seat)).collect();
+    let moved =
+        others.iter().flat_map(|block| block.seats.iter().filter_map(label).map(|seat| (seat, block.reason.clone())));
+    let moved = moved.filter(|(seat, _)| !taken.contains(seat)).collect();
+    Ok(replayed(json(StatusCode::OK, &SeatsNamed { seats, taken, moved })?, done.replayed))
+}
+
+/// `POST /showtimes/{id}/blocks/release`, and `DELETE /showtimes/{id}/blocks`. The first exists because some proxies
+/// and clients drop the body of a `DELETE`.
+pub(super) async fn unblock(
+    State(desk): State<Arc<Desk>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(input): Body<UnblockInput>,
+) -> Result<Response, Problem> {
+    let (_, showtime) = desk.own_showtime(caller, id).await?;
+    let seats = seat_ids(&input.seats, &showtime.layout)?;
+    let done = desk.release_seats(caller, id, seats, &key).await?;
+    Ok(replayed(
+        json(StatusCode::OK, &SeatsNamed { seats: input.seats, taken: Vec::new(), moved: BTreeMap::new() })?,
+        done.replayed,
+    ))
+}

@@ -1,0 +1,51 @@
+//! The description has every route, and what it says of them follows from the code.
+
+use super::{CALLS, DOCUMENT, FIXED};
+use crate::desk::SaleChange;
+use serde_json::{Map, Value, json};
+use std::collections::BTreeSet;
+use vestibule_api::bodies::sale::SaleInput;
+use vestibule_engine::Sale;
+
+#[test]
+fn every_route_is_described_once_and_nothing_else() {
+    let routes: BTreeSet<_> =
+        CALLS.iter().chain(FIXED).map(|right| format!("{} {}", right.method, right.path)).collect();
+    let mut entries = BTreeSet::new();
+    for (method, path) in vestibule_api::openapi::routes() {
+        let entry = format!("{method} {path}");
+        assert!(entries.insert(entry.clone()), "{entry} is described twice");
+    }
+    let missing: Vec<_> = routes.difference(&entries).collect();
+    assert!(missing.is_empty(), "add an entry in api/src/openapi for {missing:?}");
+    let unknown: Vec<_> = entries.difference(&routes).collect();
+    assert!(unknown.is_empty(), "no route is called {unknown:?}");
+}
+
+/// Whether a sale can be changed like this.
+fn is_taken(change: Value) -> bool {
+    let input: SaleInput = serde_json::from_value(change).expect("it can be read");
+    let change = SaleChange::from(input);
+    change.check().is_ok() && change.patch(&Sale::default()).is_ok_and(|patch| patch.validate().is_ok())
+}
+
+#[test]
+fn the_bounds_of_a_sale_are_those_that_hold() {
+    let document = serde_json::to_value(&*DOCUMENT).expect("JSON");
+    let mut seen = 0;
+    for (schema, around) in [("SaleInput", None), ("AdmissionInput", Some("admission"))] {
+        let members = document["components"]["schemas"][schema]["properties"].as_object().expect("an object");
+        for (name, member) in members {
+            let change = |value: i64| {
+                let member = Value::Object(Map::from_iter([(name.clone(), json!(value))]));
+                around.map_or(member.clone(), |around| json!({around: member}))
+            };
+            let Some(max) = member["maximum"].as_i64() else { continue };
+            let min = member["minimum"].as_i64().expect("what has a highest value has a lowest");
+            assert!(is_taken(change(min)) && is_taken(change(max)), "{name}");
+            assert!(!is_taken(change(max + 1)) && (min == 0 || !is_taken(change(min - 1))), "{name}");
+            seen += 1;
+        }
+    }
+    assert_eq!(seen, 10);
+}

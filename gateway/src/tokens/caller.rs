@@ -1,0 +1,124 @@
+//! Who asks, and what their token lets them do.
+
+use crate::ground::fault::{Fault, no_such_ticket};
+use vestibule_engine::{OrganisationId, Role, ShowtimeId, TicketId, TicketNumber, UserId};
+
+/// The sender of a request, as their token says.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Caller {
+    pub(crate) user: UserId,
+    pub(crate) grant: Grant,
+    /// Whether it is a guest. Tokens of older gateways do not always say so.
+    pub(crate) is_guest: bool,
+    /// The house for which they work. Tokens of older gateways do not always say so.
+    pub(crate) staff: Option<Staff>,
+    /// Whether the token came in a cookie, from one of our pages.
+    pub(crate) by_cookie: bool,
+}
+
+/// What a valid token proves.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Grant {
+    /// Who somebody is.
+    Access { role: Role, organisation: Option<OrganisationId> },
+    /// This ticket is theirs. `position` is the log index at which they joined.
+    Ticket { showtime: ShowtimeId, number: TicketNumber, position: u64 },
+    /// This ticket was admitted.
+    Admission { showtime: ShowtimeId, number: TicketNumber },
+    /// This is another device of theirs: it opens what they have in one showtime. At the log index `position` they had
+    /// joined.
+    Place { showtime: ShowtimeId, position: u64 },
+}
+
+/// The house for which somebody works.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Staff {
+    /// One house.
+    Of(OrganisationId),
+    /// All houses.
+    OfAll,
+}
+
+impl Caller {
+    /// Whether they work for this house.
+    pub(crate) fn is_staff_of(&self, organisation: OrganisationId) -> bool {
+        self.staff.is_some_and(|staff| staff == Staff::OfAll || staff == Staff::Of(organisation))
+    }
+
+    /// A buyer: the owner of an access, admission or place token. A ticket token is not enough. The caller must check
+    /// [`opens`](Self::opens) as well.
+    pub(crate) fn buyer(&self) -> Result<UserId, Fault> {
+        match self.grant {
+            Grant::Access { .. } | Grant::Admission { .. } | Grant::Place { .. } => Ok(self.user),
+            Grant::Ticket { .. } => Err(Fault::WrongToken("a ticket token only opens its ticket")),
+        }
+    }
+
+    /// The one showtime that the token is for. `None` for an access token, which is for all of them.
+    pub(crate) fn only_for(&self) -> Option<ShowtimeId> {
+        match self.grant {
+            Grant::Access { .. } => None,
+            Grant::Ticket { showtime, .. } | Grant::Admission { showtime, .. } | Grant::Place { showtime, .. } => {
+                Some(showtime)
+            }
+        }
+    }
+
+    /// Whether the token gives access to what its owner has in this showtime.
+    pub(crate) fn opens(&self, asked: ShowtimeId) -> bool {
+        self.only_for().is_none_or(|showtime| showtime == asked)
+    }
+
+    /// The user who may act on this ticket. A ticket or admission token must be for this very ticket.
+    pub(crate) fn holder_of(&self, ticket: TicketId) -> Result<UserId, Fault> {
+        match self.grant {
+            Grant::Access { .. } => Ok(self.user),
+            Grant::Place { showtime, .. } if showtime == ticket.showtime => Ok(self.user),
+            Grant::Place { .. } => Err(no_such_ticket()),
+            Grant::Ticket { showtime, number, .. } | Grant::Admission { showtime, number } => {
+                if (TicketId { showtime, number }) == ticket { Ok(self.user) } else { Err(no_such_ticket()) }
+            }
+        }
+    }
+
+    /// Refuses anybody but an operator.
+    pub(crate) fn admin(&self) -> Result<(), Fault> {
+        match self.grant {
+            Grant::Access { role: Role::Admin, .. } => Ok(()),
+            _ => Err(Fault::WrongRole("this is only for operators")),
+        }
+    }
+
+    /// An organiser, with the organisation they act for; an admin may act for all.
+    pub(crate) fn organiser(&self) -> Result<Organiser, Fault> {
+        match self.grant {
+            Grant::Access { role: Role::Admin, organisation } => {
+                Ok(Organiser { user: self.user, organisation, admin: true })
+            }
+            Grant::Access { role: Role::Organizer, organisation: Some(organisation) } => {
+                Ok(Organiser { user: self.user, organisation: Some(organisation), admin: false })
+            }
+            _ => Err(Fault::WrongRole("this needs the access token of an organiser")),
+        }
+    }
+}
+
+/// Somebody who acts for an organisation.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Organiser {
+    pub(crate) user: UserId,
+    organisation: Option<OrganisationId>,
+    admin: bool,
+}
+
+impl Organiser {
+    /// The organisation that new things belong to.
+    pub(crate) fn organisation(&self) -> Result<OrganisationId, Fault> {
+        self.organisation.ok_or(Fault::WrongRole("this token names no organisation"))
+    }
+
+    /// Refuses to touch what belongs to another organisation.
+    pub(crate) fn must_own(&self, owner: OrganisationId) -> Result<(), Fault> {
+        if self.admin || self.organisation == Some(owner) { Ok(()) } else { Err(Fault::WrongOrganisation) }
+    }
+}

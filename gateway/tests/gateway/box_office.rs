@@ -1,0 +1,553 @@
+//! Organisers find orders, and help their buyers.
+
+use crate::support;
+use crate::support::World;
+use crate::support::browser::{Browser, ORIGIN};
+use expect_test::expect;
+use http::StatusCode;
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+fn world() -> World {
+    let world = World::new().found_at(ORIGIN);
+    world.cluster.raise();
+    world
+}
+
+/// A sale without a line, open at once.
+fn on_sale() -> Value {
+    json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})
+}
+
+/// A browser signed in for a house.
+async fn signed_in<'a>(world: &'a World, house: &str) -> Browser<'a> {
+    let link = world.gateway.sign_in_link(house, Duration::from_secs(600)).await.unwrap();
+    let path = link.strip_prefix(ORIGIN).unwrap().to_owned();
+    let mut browser = Browser::new(world);
+    browser.open(&path).await;
+    browser.submit(&path, &[]).await.expect(200, "evenings");
+    browser
+}
+
+/// Buys seats or places. Returns the order's id.
+async fn buy(world: &World, showtime: &str, wish: Value, email: &str) -> String {
+    let guest = world.guest().await;
+    let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&guest).key("hold");
+    let hold = hold.json(wish).send().await.expect(StatusCode::CREATED);
+    let order = world.post("/orders").token(&guest).key("order");
+    let order = order.json(json!({"holdId": hold["holdId"], "email": email})).send().await.expect(StatusCode::CREATED);
+    let id = order["orderId"].as_str().unwrap().to_owned();
+    let pay = world.post(&format!("/orders/{id}/payments")).token(&guest).key("pay");
+    pay.json(json!({"method": {"type": "card", "token": "tok_ok"}})).send().await.expect(StatusCode::OK);
+    id
+}
+
+/// The addresses of the orders that are found, and the cursor of the next page.
+async fn find(world: &World, token: &str, query: &str) -> (Vec<String>, Value) {
+    let found = world.get(&format!("/orders?{query}")).token(token).send().await.expect(StatusCode::OK);
+    let emails = found["items"].as_array().unwrap().iter().map(|order| order["email"].as_str().unwrap().to_owned());
+    (emails.collect(), found["nextCursor"].clone())
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_order_is_found_by_what_people_say_on_the_phone() {
+    let world = world();
+    let showtime = world.showtime(on_sale()).await;
+    let other = world.showtime(on_sale()).await;
+    let ann = buy(&world, &showtime, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]}), "Ann.Byrne@example.org").await;
+    buy(&world, &showtime, json!({"area": "Standing", "quantity": 2}), "bob@example.org").await;
+    buy(&world, &other, json!({"seats": ["Stalls-A-1"]}), "cat@example.org").await;
+    let own = world.organizer().await;
+    let number = ann.strip_prefix("order_").unwrap();
+    for (query, found) in [
+        (String::new(), vec!["cat@example.org", "bob@example.org", "Ann.Byrne@example.org"]),
+        ("q=byrne".to_owned(), vec!["Ann.Byrne@example.org"]),
+        ("q=stalls+a+2".to_owned(), vec!["Ann.Byrne@example.org"]),
+        ("q=Stalls-A-1".to_owned(), vec!["cat@example.org", "Ann.Byrne@example.org"]),
+        (format!("q=Stalls-A-1&showtimeId={showtime}"), vec!["Ann.Byrne@example.org"]),
+        (format!("q={ann}"), vec!["Ann.Byrne@example.org"]),
+        (format!("q={}", number.to_uppercase()), vec!["Ann.Byrne@example.org"]),
+        (format!("q={ann}&showtimeId={other}"), vec![]),
+        (format!("showtimeId={other}&state=completed"), vec!["cat@example.org"]),
+        ("state=canceled".to_owned(), vec![]),
+        ("q=nobody".to_owned(), vec![]),
+    ] {
+        let (mut emails, next) = find(&world, &own, &query).await;
+        let mut found = found;
+        emails.sort();
+        found.sort_unstable();
+        assert_eq!((emails, next), (found.into_iter().map(str::to_owned).collect(), Value::Null), "{query}");
+    }
+    for (query, field) in
+        [("state=lost", "state"), ("limit=0", "limit"), ("cursor=7", "cursor"), ("showtimeId=x", "showtimeId")]
+    {
+        let problem =
+            world.get(&format!("/orders?{query}")).token(&own).send().await.expect_problem(400, "malformed_request");
+        assert_eq!(problem["field"], field);
+    }
+
+    // Another house finds none of them, whatever it searches for.
+    let opera = world.gateway.organizer_token("Opera").await.unwrap().token;
+    for query in [String::new(), "q=byrne".to_owned(), format!("q={ann}"), "q=Stalls-A-1".to_owned()] {
+        assert_eq!(find(&world, &opera, &query).await, (vec![], Value::Null), "{query}");
+    }
+    let theirs = world.get(&format!("/orders?showtimeId={showtime}")).token(&opera).send().await;
+    theirs.expect_problem(403, "wrong_organisation");
+    for (method, call) in [("PATCH", ""), ("POST", "/link")] {
+        let call = world.call(method, &format!("/orders/{ann}{call}")).token(&opera);
+        let call = if method == "PATCH" { call.json(json!({"email": "evil@example.org"})) } else { call };
+        call.send().await.expect_problem(404, "no_such_order");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn pages_of_orders_have_each_of_them_once() {
+    let world = world();
+    let mut house = support::venue();
+    house["areas"][0]["capacity"] = 2_000.into();
+    // Showtimes alternate between groups: these two are in different ones.
+    let first = world.showtime_in(house.clone(), on_sale()).await;
+    let second = world.showtime_in(house, on_sale()).await;
+    for number in 0..60 {
+        let showtime = if number % 3 == 0 { &first } else { &second };
+        buy(&world, showtime, json!({"area": "Standing", "quantity": 1}), &format!("b{number:02}@example.org")).await;
+        world.jump(Duration::from_secs(1));
+    }
+    let own = world.organizer().await;
+    let (mut seen, mut cursor) = (Vec::new(), String::new());
+    loop {
+        let (emails, next) = find(&world, &own, &format!("limit=7{cursor}")).await;
+        assert!(emails.len() == 7 || next == Value::Null);
+        seen.extend(emails);
+        // New orders do not move the others between pages.
+        buy(&world, &first, json!({"area": "Standing", "quantity": 1}), "late@example.org").await;
+        match next.as_str() {
+            Some(next) => cursor = format!("&cursor={next}"),
+            None => break,
+        }
+    }
+    let wanted: Vec<String> = (0..60).rev().map(|number| format!("b{number:02}@example.org")).collect();
+    assert_eq!(seen, wanted);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_box_office_gives_a_seat_back_changes_the_address_and_makes_a_link() {
+    let world = world();
+    let showtime = world.showtime(on_sale()).await;
+    let id = buy(&world, &showtime, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]}), "\"<b>ann\"@example.org").await;
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    office.open("/organiser/orders?q=ann").await;
+    assert!(office.page.says("Stalls A 1, 2"), "{}", office.page.html);
+    assert!(!office.page.says("<b>ann"));
+    let path = format!("/organiser/orders/{id}");
+    assert_eq!(office.open(&path).await.status, 200);
+
+    // Refunds one seat, and takes it back.
+    let own = world.organizer().await;
+    office.submit(&format!("{path}/refund"), &[]).await;
+    assert!(office.page.status == 422 && office.page.says("Nothing was chosen."), "{}", office.page.html);
+    office.submit(&format!("{path}/refund"), &[("seat", "Stalls-A-1"), ("reason", "ill")]).await;
+    // Money that was sent cannot be fetched back, so there is a confirmation first.
+    for text in ["Give this money back?", "€50", "Stalls A 1"] {
+        assert!(office.page.says(text), "{text}: {}", office.page.html);
+    }
+    let due = world.get(&format!("/orders/{id}")).token(&own).send().await.expect(StatusCode::OK);
+    assert_eq!(due["refundDue"]["amount"], 0);
+    office.submit(&format!("{path}/refund"), &[]).await;
+    assert!(
+        office.page.says("The money goes back.") && office.page.says("Returned: Stalls A 1"),
+        "{}",
+        office.page.html
+    );
+    office.submit(&format!("{path}/refund"), &[("seat", "Stalls-A-2"), ("keep", "1")]).await;
+    office.submit(&format!("{path}/refund"), &[]).await;
+    assert!(
+        office.page.says("value=\"Stalls-A-2\"")
+            || office.page.says("row A, seat 2")
+            || office.page.says("seat\u{a0}2")
+    );
+    let order = world.get(&format!("/orders/{id}")).token(&own).send().await.expect(StatusCode::OK);
+    assert_eq!(order["seats"].as_array().unwrap().len(), 1, "the second seat is still theirs");
+    let back = order["refundDue"]["amount"].as_i64().unwrap() + order["refunded"]["amount"].as_i64().unwrap();
+    assert_eq!(back, 10_000);
+
+    // Seats and places can be refunded together.
+    let wish = json!({"area": "Standing", "quantity": 3});
+    let standing = buy(&world, &showtime, wish, "bob@example.org").await;
+    let theirs = format!("/organiser/orders/{standing}");
+    office.open(&theirs).await;
+    office.submit(&format!("{theirs}/refund"), &[("places", "2")]).await;
+    office.submit(&format!("{theirs}/refund"), &[]).await;
+    assert!(office.page.says("Returned: Standing × 2"), "{}", office.page.html);
+    office.open(&path).await;
+
+    office.submit(&format!("{path}/address"), &[("email", "ann.example.org")]).await;
+    assert!(office.page.status == 422 && office.page.says("There is no @ in this address."), "{}", office.page.html);
+    office.submit(&format!("{path}/address"), &[("email", " ann@example.org ")]).await;
+    assert!(office.page.says("The order is changed."));
+    assert_eq!(find(&world, &own, "q=ann@").await.0, ["ann@example.org"]);
+
+    // The link opens the tickets on a new device, and nothing else.
+    office.submit(&format!("{path}/link"), &[]).await;
+    let link = office.page.link(&format!("{ORIGIN}/place/"));
+    let link = link.strip_prefix(ORIGIN).unwrap();
+    let mut phone = Browser::new(&world);
+    assert_eq!(phone.open(&format!("/orders/{id}")).await.status, 404);
+    phone.open(link).await.expect(200, "place");
+    phone.submit(link, &[]).await.expect(200, "paid");
+    assert_eq!(phone.path, format!("/orders/{id}"));
+    assert!(phone.open("/organiser/orders").await.status == 401);
+}
+
+#[tokio::test(start_paused = true)]
+async fn several_orders_are_given_back_at_once_and_each_answers_for_itself() {
+    let world = world();
+    let showtime = world.showtime(on_sale()).await;
+    let mut ids = Vec::new();
+    for number in 1..=3 {
+        let wish = json!({"seats": [format!("Stalls-A-{number}")]});
+        ids.push(buy(&world, &showtime, wish, &format!("b{number}@example.org")).await);
+    }
+    let own = world.organizer().await;
+    let back = world.post(&format!("/orders/{}/refunds", ids[1])).token(&own).json(json!({"reason": "ill"}));
+    back.send().await.expect(StatusCode::ACCEPTED);
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    office.open("/organiser/orders").await;
+    let ticked: Vec<(&str, &str)> =
+        ids.iter().map(|id| ("order", id.as_str())).chain([("reason", "no show")]).collect();
+    office.submit("/organiser/orders/refunds", &[]).await;
+    assert!(office.page.status == 422 && office.page.says("Nothing was chosen."), "{}", office.page.html);
+    office.submit("/organiser/orders/refunds", &ticked).await;
+    for text in ["b1@example.org", "€100", "nothing can go back"] {
+        assert!(office.page.says(text), "{text}: {}", office.page.html);
+    }
+    let orders = world.get("/orders?state=completed").token(&own).send().await.expect(StatusCode::OK);
+    assert_eq!(orders["items"].as_array().unwrap().len(), 2, "nothing is refunded before the confirmation");
+    let body = office.fill("/organiser/orders/refunds", &[]);
+    // A double click is one request.
+    for _ in 0..2 {
+        office.send("POST", "/organiser/orders/refunds", body.clone()).await;
+        assert_eq!(office.page.html.matches("its money goes back").count(), 2, "{}", office.page.html);
+        assert_eq!(office.page.html.matches("it had gone back before").count(), 1);
+    }
+    let orders = world.get("/orders").token(&own).send().await.expect(StatusCode::OK);
+    let due = orders["items"].as_array().unwrap().iter();
+    let due =
+        due.map(|order| order["refundDue"]["amount"].as_i64().unwrap() + order["refunded"]["amount"].as_i64().unwrap());
+    assert_eq!(due.collect::<Vec<_>>(), [5_000; 3]);
+    let states: BTreeSet<&str> =
+        orders["items"].as_array().unwrap().iter().map(|order| order["state"].as_str().unwrap()).collect();
+    assert!(!states.contains("completed"), "{states:?}");
+}
+
+/// A file for spreadsheets.
+async fn file(world: &World, token: &str, path: &str) -> Vec<u8> {
+    let answer = world.get(path).token(token).send().await;
+    assert_eq!(answer.status, StatusCode::OK, "{}", String::from_utf8_lossy(&answer.body));
+    assert!(answer.header("content-disposition").starts_with("attachment; filename=\""));
+    assert_eq!(answer.header("x-content-type-options"), "nosniff");
+    answer.body.to_vec()
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_was_sold_is_told_by_category_day_and_channel() {
+    let world = world();
+    let mut house = support::venue();
+    house["timeZone"] = "Australia/Sydney".into();
+    let showtime = world.showtime_in(house, on_sale()).await;
+    let own = world.organizer().await;
+    let block = json!({"seats": ["Stalls-B-1", "Stalls-B-2"], "reason": "=critics", "channel": "@press"});
+    world.post(&format!("/showtimes/{showtime}/blocks")).token(&own).json(block).send().await.expect(StatusCode::OK);
+    buy(&world, &showtime, json!({"seats": ["Stalls-A-1", "Circle-A-1"]}), "=cmd|evil!A1@example.org").await;
+    let code = world.post(&format!("/showtimes/{showtime}/channels/@press/codes")).token(&own).send().await;
+    let code = code.expect(StatusCode::CREATED)["code"].clone();
+    // Six hours later it is the next day in Sydney, but not in London.
+    world.pass(Duration::from_secs(6 * 3_600)).await;
+    buy(&world, &showtime, json!({"seats": ["Stalls-B-1"], "code": code}), "+49@example.org").await;
+
+    let sales = world.get(&format!("/showtimes/{showtime}/sales")).token(&own).send().await.expect(StatusCode::OK);
+    let line = |day: &str, channel: Value, category: &str, amount| json!({"day": day, "channel": channel, "category": category, "quantity": 1, "revenue": support::eur(amount)});
+    let wanted = json!([
+        line("2026-11-20", Value::Null, "Stalls", 5_000),
+        line("2026-11-20", Value::Null, "Circle", 2_500),
+        line("2026-11-21", "@press".into(), "Stalls", 5_000),
+    ]);
+    assert_eq!(sales["items"], wanted);
+    let csv = file(&world, &own, &format!("/showtimes/{showtime}/sales?format=csv")).await;
+    let csv = String::from_utf8(csv).unwrap();
+    assert!(csv.contains(r#""2026-11-21","'@press","Stalls",1,50.00,0.00,"EUR",50.00,"#), "{csv}");
+
+    // No text that a buyer typed becomes a formula, in either format.
+    let csv = file(&world, &own, &format!("/showtimes/{showtime}/guests?format=csv")).await;
+    let csv = String::from_utf8(csv).unwrap();
+    let cells = csv.trim_start_matches('\u{feff}').split(['\n', ',']).map(|cell| cell.trim_start_matches('"'));
+    assert!(cells.clone().all(|cell| !cell.starts_with(['=', '+', '-', '@'])), "{csv}");
+    assert!(csv.contains("'=cmd|") && csv.contains(r#""'+49@example.org","Stalls B 1",1,"order_"#), "{csv}");
+    let xlsx = file(&world, &own, &format!("/showtimes/{showtime}/guests?format=xlsx")).await;
+    let mut book: calamine::Xlsx<_> = calamine::open_workbook_from_rs(std::io::Cursor::new(xlsx)).unwrap();
+    let sheet = calamine::Reader::worksheet_range_at(&mut book, 0).unwrap().unwrap();
+    let first: Vec<_> = sheet.rows().skip(1).map(|row| row[1].clone()).collect();
+    let text = |text: &str| calamine::Data::String(text.to_owned());
+    assert_eq!(first, [text("+49@example.org"), text("=cmd|evil!A1@example.org")]);
+    assert!(calamine::Reader::worksheet_formula(&mut book, "Sheet1").unwrap().is_empty());
+
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    let path = format!("/organiser/showtimes/{showtime}");
+    assert_eq!(office.open(&format!("{path}/report")).await.status, 200);
+    for text in ["Saturday 21 November", "@press", "€125"] {
+        assert!(office.page.says(text), "{text}: {}", office.page.html);
+    }
+    assert_eq!(office.open(&format!("{path}/guests")).await.status, 200);
+    assert!(office.page.says("Stalls A 1") && office.page.says("h0"), "{}", office.page.html);
+    let bad = world.get(&format!("/showtimes/{showtime}/sales?format=pdf")).token(&own).send().await;
+    bad.expect_problem(400, "malformed_request");
+}
+
+#[tokio::test(start_paused = true)]
+async fn files_say_what_the_page_says_in_the_language_of_the_house() {
+    let world = world();
+    let showtime = world.showtime(on_sale()).await;
+    let own = world.organizer().await;
+    let id = buy(&world, &showtime, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]}), "ann@example.org").await;
+    let back = world.post(&format!("/orders/{id}/refunds")).token(&own);
+    back.json(json!({"seats": ["Stalls-A-2"], "reason": "ill"})).send().await.expect(StatusCode::ACCEPTED);
+    let read = async |language: &str| {
+        let path = format!("/showtimes/{showtime}/sales?format=csv");
+        let answer = world.get(&path).token(&own).header("accept-language", language).send().await;
+        String::from_utf8(answer.body.to_vec()).unwrap().trim_start_matches('\u{feff}').replace('\r', "")
+    };
+    expect![[r#"
+        "Day","Channel","Price","Seats","Revenue","Money back","Currency","Net","Order"
+        "2026-11-20","For everybody","Stalls",2,100.00,0.00,"EUR",100.00,"order_0008000000001"
+        "2026-11-20","For everybody","Money back, on its way",-1,0.00,50.00,"EUR",-50.00,"order_0008000000001"
+    "#]]
+    .assert_eq(&read("en").await);
+    let german = read("de-AT,en;q=0.5").await;
+    assert!(german.starts_with(r#""Tag";"Kanal";"Preis";"Plätze""#), "{german}");
+    assert!(german.contains("Für alle"), "{german}");
+    let sales = world.get(&format!("/showtimes/{showtime}/sales")).token(&own).send().await.expect(StatusCode::OK);
+    assert_eq!(sales["returned"], json!([{"day": "2026-11-20", "channel": null, "amount": support::eur(5_000)}]));
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_order_has_the_name_of_whoever_buys() {
+    let world = world();
+    let showtime = world.showtime(on_sale()).await;
+    let own = world.organizer().await;
+    let order = async |seat: &str, name: &str| {
+        let guest = world.guest().await;
+        let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&guest).key("hold");
+        let hold = hold.json(json!({"seats": [seat]})).send().await.expect(StatusCode::CREATED);
+        let order = world.post("/orders").token(&guest).key("order");
+        let body = json!({"holdId": hold["holdId"], "email": "a@example.org", "name": name});
+        (order.json(body).send().await, guest)
+    };
+    for name in ["", " \u{200b}", "Ann\nByrne", "Ann\u{202e}", &"x".repeat(201)] {
+        let problem = order(if name.is_empty() { "Stalls-A-1" } else { "Stalls-B-1" }, name).await.0;
+        if problem.status != StatusCode::CONFLICT {
+            assert_eq!(problem.expect_problem(422, "out_of_bounds")["field"], "name", "{name:?}");
+        }
+        world.pass(Duration::from_secs(400)).await;
+    }
+    let (placed, ann) = order("Stalls-A-2", " =Siobhán <b>Byrne ").await;
+    let placed = placed.expect(StatusCode::CREATED);
+    let id = placed["orderId"].as_str().unwrap();
+    let pay = world.post(&format!("/orders/{id}/payments")).token(&ann).key("pay");
+    let paid = pay.json(json!({"method": {"type": "card", "token": "tok_ok"}})).send().await.expect(StatusCode::OK);
+    let seen = world.get(&format!("/orders/{id}")).token(&ann).send().await.expect(StatusCode::OK);
+    let found = world.get("/orders?q=SIOBHAN").token(&own).send().await.expect(StatusCode::OK);
+    let passes = world.get(&format!("/orders/{id}/passes")).token(&ann).send().await.expect(StatusCode::OK);
+    let guests = world.get(&format!("/showtimes/{showtime}/guests")).token(&own).send().await.expect(StatusCode::OK);
+    for name in [
+        &placed["name"],
+        &paid["order"]["name"],
+        &seen["name"],
+        &found["items"][0]["name"],
+        &passes["items"][0]["holder"],
+        &guests["items"][0]["name"],
+    ] {
+        assert_eq!(name, "=Siobhán <b>Byrne");
+    }
+    let csv = String::from_utf8(file(&world, &own, &format!("/showtimes/{showtime}/guests?format=csv")).await).unwrap();
+    assert!(csv.contains(r#""'=Siobhán <b>Byrne","a@example.org""#), "{csv}");
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    for path in [
+        "/organiser/orders?q=byrne",
+        &format!("/organiser/orders/{id}"),
+        &format!("/organiser/showtimes/{showtime}/guests"),
+    ] {
+        office.open(path).await;
+        assert!(office.page.says("=Siobhán &lt;b&gt;Byrne"), "{path}: {}", office.page.html);
+    }
+
+    let path = format!("/organiser/orders/{id}");
+    office.open(&path).await;
+    office.submit(&format!("{path}/address"), &[("email", "a@example.org"), ("name", "Ann O\u{2019}Byrne")]).await;
+    assert!(
+        office.page.says("The order is changed.") && office.page.says("Ann O\u{2019}Byrne"),
+        "{}",
+        office.page.html
+    );
+    assert_eq!(find(&world, &own, "q=o'byrne").await.0, ["a@example.org"]);
+    let change = |body: Value| world.call("PATCH", &format!("/orders/{id}")).token(&own).json(body);
+    assert_eq!(change(json!({"name": "Ann"})).send().await.expect(StatusCode::OK)["name"], "Ann");
+    change(json!({})).send().await.expect_problem(400, "malformed_request");
+    change(json!({"email": "b@example.org", "name": "\u{7}"})).send().await.expect_problem(422, "out_of_bounds");
+    assert_eq!(find(&world, &own, "q=ann").await.0, ["a@example.org"], "nothing changed");
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_address_of_a_form_leads_back_to_its_page() {
+    let world = world();
+    let showtime = world.showtime(on_sale()).await;
+    let id = buy(&world, &showtime, json!({"seats": ["Stalls-A-1"]}), "ann@example.org").await;
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    let (order, show) = (format!("/organiser/orders/{id}"), format!("/organiser/showtimes/{showtime}"));
+    for (form, page) in [
+        (format!("{order}/refund"), &*order),
+        (format!("{order}/address?key=1"), &order),
+        (format!("{order}/link"), &order),
+        ("/organiser/orders/refunds".to_owned(), "/organiser/orders"),
+        (format!("{show}/pace"), &show),
+        (format!("{show}/seats/release"), &format!("{show}/seats")),
+        ("/organiser/sign-out".to_owned(), "/organiser"),
+    ] {
+        assert_eq!(office.open(&form).await.status, 200, "{form}");
+        assert_eq!(office.path, page);
+    }
+    let call = world.plain("GET", &format!("{order}/refund")).send().await;
+    call.expect_problem(405, "method_not_allowed");
+}
+
+#[tokio::test(start_paused = true)]
+async fn seats_are_kept_back_in_words() {
+    let world = world();
+    let showtime = world.showtime(on_sale()).await;
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    let path = format!("/organiser/showtimes/{showtime}/seats");
+    assert_eq!(office.open(&path).await.status, 200);
+    let state = || {
+        let states = world.seats_in_truth(&showtime)["states"].clone();
+        let blocked = states.as_object().unwrap().iter().filter(|(_, state)| *state == "blocked");
+        blocked.map(|(seat, _)| seat.clone()).collect::<Vec<_>>().join(" ")
+    };
+    let keep = [("words", "Stalls A\r\ncircle a 2-3"), ("reason", "<b>critics"), ("channel", "press"), ("do", "keep")];
+    office.submit(&path, &keep).await;
+    assert!(office.page.says("These seats are kept back now."), "{}", office.page.html);
+    assert!(
+        office.page.says("Stalls A 1–3 and Circle A 2, 3") && !office.page.says("<b>critics"),
+        "{}",
+        office.page.html
+    );
+    assert_eq!(state(), "Circle-A-2 Circle-A-3 Stalls-A-1 Stalls-A-2 Stalls-A-3");
+
+    office.submit(&path, &[("words", "Stalls Z"), ("reason", "typo"), ("do", "keep")]).await;
+    assert!(
+        office.page.status == 422 && office.page.says("which seats this line means: Stalls Z"),
+        "{}",
+        office.page.html
+    );
+    assert!(office.page.says("value=\"typo\""), "what was typed stays");
+    office.submit(&path, &[("words", "Stalls A 1"), ("do", "release")]).await;
+    assert_eq!(state(), "Circle-A-2 Circle-A-3 Stalls-A-2 Stalls-A-3");
+
+    office.submit(&format!("{path}/code"), &[]).await;
+    let link = office.page.link(&format!("{ORIGIN}/showtimes/"));
+    let mut critic = Browser::new(&world);
+    assert!(critic.open(link.strip_prefix(ORIGIN).unwrap()).await.says("This code opens") || critic.page.status == 200);
+    office.open(&path).await;
+    office.submit(&format!("{path}/release"), &[]).await;
+    assert!(office.page.says("No numbered seat is kept back."), "{}", office.page.html);
+    assert_eq!(state(), "");
+}
+
+#[tokio::test(start_paused = true)]
+async fn seats_put_on_sale_by_a_slip_are_kept_back_again() {
+    let world = world();
+    world.cluster.follow_newest_rules();
+    let showtime = world.showtime(on_sale()).await;
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    let path = format!("/organiser/showtimes/{showtime}/seats");
+    office.open(&path).await;
+    let keep = [("words", "Stalls A"), ("reason", "critics"), ("channel", "press"), ("do", "keep")];
+    office.submit(&path, &keep).await;
+    office.submit(&format!("{path}/release"), &[]).await;
+    assert!(office.page.says("These seats are on sale again."), "{}", office.page.html);
+    buy(&world, &showtime, json!({"seats": ["Stalls-A-2"]}), "ann@example.org").await;
+    // The first form is that of "Undo".
+    office.submit(&path, &[("do", "keep")]).await;
+    assert_eq!(office.page.status, 200);
+    assert!(office.page.says("Sold or being bought: Stalls A 2."), "{}", office.page.html);
+    let blocks = world.get(&format!("/showtimes/{showtime}/blocks")).token(&world.organizer().await).send().await;
+    let kept = json!({"reason": "critics", "channel": "press", "seats": ["Stalls-A-1", "Stalls-A-3"]});
+    assert_eq!(blocks.expect(StatusCode::OK)["items"], json!([kept]));
+
+    // The same by JSON.
+    let block = async |key: &str, only_free: bool| {
+        let body = json!({"seats": ["Stalls-A-2", "Circle-A-1"], "reason": "camera", "onlyFree": only_free});
+        let call = world.post(&format!("/showtimes/{showtime}/blocks")).token(&world.organizer().await).key(key);
+        call.json(body).send().await
+    };
+    block("1", false).await.expect_problem(409, "seats_unavailable");
+    let kept = block("2", true).await.expect(StatusCode::OK);
+    assert_eq!(kept, json!({"seats": ["Circle-A-1"], "taken": ["Stalls-A-2"]}));
+}
+
+#[tokio::test(start_paused = true)]
+async fn guests_with_one_address_buy_no_more_than_one_person() {
+    let world = world();
+    world.cluster.follow_newest_rules();
+    let mut sale = on_sale();
+    (sale["maxSeatsPerBuyer"], sale["limitByAddress"]) = (json!(2), json!(true));
+    let showtime = world.showtime(sale).await;
+    buy(&world, &showtime, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]}), "home@example.org").await;
+    let order = async |seat: &str| {
+        let guest = world.guest().await;
+        let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&guest).key("hold");
+        let hold = hold.json(json!({"seats": [seat]})).send().await.expect(StatusCode::CREATED);
+        let order = world.post("/orders").token(&guest).key("order");
+        order.json(json!({"holdId": hold["holdId"], "email": "Home+2@example.org"})).send().await
+    };
+    let refused = order("Stalls-A-3").await.expect_problem(422, "address_limit");
+    assert_eq!((&refused["max"], &refused["taken"]), (&json!(2), &json!(2)));
+
+    // The house switches it off on a page.
+    let path = format!("/organiser/showtimes/{showtime}/sale");
+    let shown =
+        async || world.get(&format!("/showtimes/{showtime}")).send().await.expect(StatusCode::OK)["sale"].clone();
+    assert_eq!(shown().await["limitByAddress"], true);
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    office.open(&path).await;
+    assert!(office.page.says("with one e-mail address together"), "{}", office.page.html);
+    office.submit(&format!("{path}/addresses"), &[("count", "no")]).await;
+    assert!(office.page.status == 200 && office.page.says("can buy more with one"), "{}", office.page.html);
+    assert_eq!(shown().await["limitByAddress"], Value::Null);
+    order("Circle-A-1").await.expect(StatusCode::CREATED);
+}
+
+/// Ten times the size of a theatre: nothing is left out, and each page shows where the next one begins.
+#[tokio::test(start_paused = true)]
+async fn a_large_house_is_told_whole() {
+    let world = world();
+    world.cluster.audits.store(false, std::sync::atomic::Ordering::SeqCst);
+    let mut house = support::venue();
+    house["areas"][0]["capacity"] = 12_000.into();
+    let sale = json!({
+        "method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "maxSeatsPerHold": 10, "maxSeatsPerBuyer": 10,
+    });
+    let showtime = world.showtime_in(house, sale).await;
+    for number in 0..1_200 {
+        buy(&world, &showtime, json!({"area": "Standing", "quantity": 10}), &format!("b{number}@example.org")).await;
+    }
+    let own = world.organizer().await;
+    let guests = world.get(&format!("/showtimes/{showtime}/guests")).token(&own).send().await.expect(StatusCode::OK);
+    assert_eq!((guests["items"].as_array().unwrap().len(), &guests["complete"]), (1_200, &Value::Bool(true)));
+    let sales = world.get(&format!("/showtimes/{showtime}/sales")).token(&own).send().await.expect(StatusCode::OK);
+    assert_eq!(sales["items"][0]["quantity"], 12_000);
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    office.open(&format!("/organiser/showtimes/{showtime}/guests")).await;
+    assert_eq!(office.page.html.matches("@example.org").count(), 1_200);
+    office.open("/organiser/orders").await;
+    assert!(office.page.says("name=\"order\"") && office.page.says("cursor="), "{}", office.page.html);
+}

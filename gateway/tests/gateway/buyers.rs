@@ -1,0 +1,1021 @@
+//! The API for buyers, from joining the line to paying.
+
+use crate::support;
+use crate::support::{Fault, World};
+use aws_lc_rs::signature::{ED25519, UnparsedPublicKey};
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use expect_test::expect;
+use futures::future::BoxFuture;
+use http::StatusCode;
+use parking_lot::Mutex;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+use vestibule_engine::{OrderId, PaymentId, PaymentOutcome, ShowtimeId};
+use vestibule_gateway::{Charge, ChargeError, Gateway, GatewayConfig, PaymentProvider};
+
+fn fifo() -> Value {
+    json!({"method": "fifo", "opensAt": "2026-11-20T09:00:00Z", "admission": {"ratePerMinute": 60, "maxActive": 2}})
+}
+
+#[tokio::test(start_paused = true)]
+async fn from_the_door_to_the_till() {
+    let world = World::new();
+    let showtime = world.showtime(fifo()).await;
+    let ann = world.guest().await;
+    let entries = format!("/showtimes/{showtime}/queue/entries");
+    let mut lines = Vec::new();
+
+    lines.push(world.post(&entries).token(&ann).key("join").send().await.line());
+    lines.push(world.post(&entries).token(&ann).key("join").send().await.line());
+    let again = world.post(&entries).token(&ann).send().await;
+    lines.push(again.line());
+    let ticket = again.json()["ticketId"].as_str().unwrap().to_owned();
+    let ticket = format!("{entries}/{ticket}");
+    lines.push(world.get(&ticket).token(&ann).send().await.line());
+    world.pass(Duration::from_secs(1)).await;
+    let claim = world.post(&format!("{ticket}/claim")).token(&ann).send().await;
+    lines.push(claim.line());
+    let admission = claim.json()["admissionToken"].as_str().unwrap().to_owned();
+    lines.push(world.get(&ticket).token(&ann).send().await.line());
+
+    let holds = format!("/showtimes/{showtime}/holds");
+    let seats = json!({"seats": ["Stalls-A-2", "Stalls-A-1"]});
+    let hold = world.post(&holds).token(&admission).key("hold").json(seats.clone()).send().await;
+    lines.push(hold.line());
+    lines.push(world.post(&holds).token(&admission).key("hold").json(seats).send().await.line());
+    let hold = hold.json()["holdId"].as_str().unwrap().to_owned();
+    world.pass(Duration::from_secs(10)).await;
+    lines.push(world.post(&format!("/holds/{hold}/extend")).token(&ann).send().await.line());
+    lines.push(world.get(&format!("/holds/{hold}")).token(&ann).send().await.line());
+
+    let body = json!({"holdId": hold, "email": "ann@example.org"});
+    let order = world.post("/orders").token(&ann).key("order").json(body).send().await;
+    lines.push(order.line());
+    let order = order.json()["orderId"].as_str().unwrap().to_owned();
+    let order = format!("/orders/{order}");
+    let pay = |token: &str| json!({"method": {"type": "card", "token": token}});
+    let payments = format!("{order}/payments");
+    lines.push(world.post(&payments).token(&ann).key("p1").json(pay("tok_declined")).send().await.line());
+    lines.push(world.post(&payments).token(&ann).key("p2").json(pay("tok_ok")).send().await.line());
+    lines.push(world.post(&payments).token(&ann).key("p2").json(pay("tok_ok")).send().await.line());
+    lines.push(world.get(&order).token(&ann).send().await.line());
+    lines.push(world.get(&ticket).token(&ann).send().await.line());
+    world.pass(Duration::from_secs(1)).await;
+    lines.push(world.get(&format!("/showtimes/{showtime}/seats")).send().await.line());
+    lines.push(world.get(&format!("/showtimes/{showtime}/queue")).send().await.line());
+    expect![[r#"
+        201 {"ahead":0,"claimBy":"2026-11-20T09:02:00Z","etaSeconds":null,"number":1,"place":1,"pollAfterSeconds":1,"sessionExpiresAt":null,"showtimeId":"showtime_0008000000001","state":"called","ticketId":"ticket_00080000000010000000000001","ticketToken":"…"}
+        201 replayed {"ahead":0,"claimBy":"2026-11-20T09:02:00Z","etaSeconds":null,"number":1,"place":1,"pollAfterSeconds":1,"sessionExpiresAt":null,"showtimeId":"showtime_0008000000001","state":"called","ticketId":"ticket_00080000000010000000000001","ticketToken":"…"}
+        200 {"ahead":0,"claimBy":"2026-11-20T09:02:00Z","etaSeconds":null,"number":1,"place":1,"pollAfterSeconds":1,"sessionExpiresAt":null,"showtimeId":"showtime_0008000000001","state":"called","ticketId":"ticket_00080000000010000000000001","ticketToken":"…"}
+        200 {"ahead":0,"claimBy":"2026-11-20T09:02:00Z","etaSeconds":null,"number":1,"place":1,"pollAfterSeconds":1,"sessionExpiresAt":null,"showtimeId":"showtime_0008000000001","state":"called","ticketId":"ticket_00080000000010000000000001"}
+        200 {"admissionToken":"…","expiresAt":"2026-11-20T09:10:01Z"}
+        200 {"ahead":0,"claimBy":null,"etaSeconds":null,"number":1,"place":1,"pollAfterSeconds":10,"sessionExpiresAt":"2026-11-20T09:10:01Z","showtimeId":"showtime_0008000000001","state":"shopping","ticketId":"ticket_00080000000010000000000001"}
+        201 {"areas":[],"expiresAt":"2026-11-20T09:05:01Z","holdId":"hold_0008000000001","orderId":null,"seats":[{"category":"Stalls","id":"Stalls-A-1","price":{"amount":5000,"currency":"EUR"}},{"category":"Stalls","id":"Stalls-A-2","price":{"amount":5000,"currency":"EUR"}}],"showtimeId":"showtime_0008000000001","total":{"amount":10000,"currency":"EUR"}}
+        201 replayed {"areas":[],"expiresAt":"2026-11-20T09:05:01Z","holdId":"hold_0008000000001","orderId":null,"seats":[{"category":"Stalls","id":"Stalls-A-1","price":{"amount":5000,"currency":"EUR"}},{"category":"Stalls","id":"Stalls-A-2","price":{"amount":5000,"currency":"EUR"}}],"showtimeId":"showtime_0008000000001","total":{"amount":10000,"currency":"EUR"}}
+        200 {"areas":[],"expiresAt":"2026-11-20T09:05:11Z","holdId":"hold_0008000000001","orderId":null,"seats":[{"category":"Stalls","id":"Stalls-A-1","price":{"amount":5000,"currency":"EUR"}},{"category":"Stalls","id":"Stalls-A-2","price":{"amount":5000,"currency":"EUR"}}],"showtimeId":"showtime_0008000000001","total":{"amount":10000,"currency":"EUR"}}
+        200 {"areas":[],"expiresAt":"2026-11-20T09:05:11Z","holdId":"hold_0008000000001","orderId":null,"seats":[{"category":"Stalls","id":"Stalls-A-1","price":{"amount":5000,"currency":"EUR"}},{"category":"Stalls","id":"Stalls-A-2","price":{"amount":5000,"currency":"EUR"}}],"showtimeId":"showtime_0008000000001","total":{"amount":10000,"currency":"EUR"}}
+        201 {"areas":[],"captured":{"amount":0,"currency":"EUR"},"email":"ann@example.org","holdId":"hold_0008000000001","orderId":"order_0008000000001","payBy":"2026-11-20T09:10:11Z","payments":[],"placedAt":"2026-11-20T09:00:11Z","refundDue":{"amount":0,"currency":"EUR"},"refunded":{"amount":0,"currency":"EUR"},"seats":[{"category":"Stalls","id":"Stalls-A-1","price":{"amount":5000,"currency":"EUR"}},{"category":"Stalls","id":"Stalls-A-2","price":{"amount":5000,"currency":"EUR"}}],"showtimeId":"showtime_0008000000001","state":"pendingPayment","total":{"amount":10000,"currency":"EUR"}}
+        200 {"amount":{"amount":10000,"currency":"EUR"},"order":{"areas":[],"captured":{"amount":0,"currency":"EUR"},"email":"ann@example.org","holdId":"hold_0008000000001","orderId":"order_0008000000001","payBy":"2026-11-20T09:10:11Z","payments":[{"amount":{"amount":10000,"currency":"EUR"},"at":"2026-11-20T09:00:11Z","paymentId":"pay_1fp33sbmdg9g8","refund":false,"status":"failed"}],"placedAt":"2026-11-20T09:00:11Z","refundDue":{"amount":0,"currency":"EUR"},"refunded":{"amount":0,"currency":"EUR"},"seats":[{"category":"Stalls","id":"Stalls-A-1","price":{"amount":5000,"currency":"EUR"}},{"category":"Stalls","id":"Stalls-A-2","price":{"amount":5000,"currency":"EUR"}}],"showtimeId":"showtime_0008000000001","state":"pendingPayment","total":{"amount":10000,"currency":"EUR"}},"orderId":"order_0008000000001","paymentId":"pay_1fp33sbmdg9g8","status":"failed"}
+        200 {"amount":{"amount":10000,"currency":"EUR"},"order":{"areas":[],"captured":{"amount":10000,"currency":"EUR"},"email":"ann@example.org","holdId":"hold_0008000000001","orderId":"order_0008000000001","payBy":"2026-11-20T09:10:11Z","payments":[{"amount":{"amount":10000,"currency":"EUR"},"at":"2026-11-20T09:00:11Z","paymentId":"pay_1fp33sbmdg9g8","refund":false,"status":"failed"},{"amount":{"amount":10000,"currency":"EUR"},"at":"2026-11-20T09:00:11Z","paymentId":"pay_884s435hy34ry","refund":false,"status":"succeeded"}],"placedAt":"2026-11-20T09:00:11Z","refundDue":{"amount":0,"currency":"EUR"},"refunded":{"amount":0,"currency":"EUR"},"seats":[{"category":"Stalls","id":"Stalls-A-1","price":{"amount":5000,"currency":"EUR"}},{"category":"Stalls","id":"Stalls-A-2","price":{"amount":5000,"currency":"EUR"}}],"showtimeId":"showtime_0008000000001","state":"completed","total":{"amount":10000,"currency":"EUR"}},"orderId":"order_0008000000001","paymentId":"pay_884s435hy34ry","status":"succeeded"}
+        200 replayed {"amount":{"amount":10000,"currency":"EUR"},"order":{"areas":[],"captured":{"amount":10000,"currency":"EUR"},"email":"ann@example.org","holdId":"hold_0008000000001","orderId":"order_0008000000001","payBy":"2026-11-20T09:10:11Z","payments":[{"amount":{"amount":10000,"currency":"EUR"},"at":"2026-11-20T09:00:11Z","paymentId":"pay_1fp33sbmdg9g8","refund":false,"status":"failed"},{"amount":{"amount":10000,"currency":"EUR"},"at":"2026-11-20T09:00:11Z","paymentId":"pay_884s435hy34ry","refund":false,"status":"succeeded"}],"placedAt":"2026-11-20T09:00:11Z","refundDue":{"amount":0,"currency":"EUR"},"refunded":{"amount":0,"currency":"EUR"},"seats":[{"category":"Stalls","id":"Stalls-A-1","price":{"amount":5000,"currency":"EUR"}},{"category":"Stalls","id":"Stalls-A-2","price":{"amount":5000,"currency":"EUR"}}],"showtimeId":"showtime_0008000000001","state":"completed","total":{"amount":10000,"currency":"EUR"}},"orderId":"order_0008000000001","paymentId":"pay_884s435hy34ry","status":"succeeded"}
+        200 {"areas":[],"captured":{"amount":10000,"currency":"EUR"},"email":"ann@example.org","holdId":"hold_0008000000001","orderId":"order_0008000000001","payBy":"2026-11-20T09:10:11Z","payments":[{"amount":{"amount":10000,"currency":"EUR"},"at":"2026-11-20T09:00:11Z","paymentId":"pay_1fp33sbmdg9g8","refund":false,"status":"failed"},{"amount":{"amount":10000,"currency":"EUR"},"at":"2026-11-20T09:00:11Z","paymentId":"pay_884s435hy34ry","refund":false,"status":"succeeded"}],"placedAt":"2026-11-20T09:00:11Z","refundDue":{"amount":0,"currency":"EUR"},"refunded":{"amount":0,"currency":"EUR"},"seats":[{"category":"Stalls","id":"Stalls-A-1","price":{"amount":5000,"currency":"EUR"}},{"category":"Stalls","id":"Stalls-A-2","price":{"amount":5000,"currency":"EUR"}}],"showtimeId":"showtime_0008000000001","state":"completed","total":{"amount":10000,"currency":"EUR"}}
+        200 {"ahead":0,"claimBy":null,"etaSeconds":null,"number":1,"place":1,"pollAfterSeconds":30,"sessionExpiresAt":null,"showtimeId":"showtime_0008000000001","state":"done","ticketId":"ticket_00080000000010000000000001"}
+        200 {"areas":{"Standing":{"available":5,"capacity":5,"held":0,"sold":0}},"counts":{"available":8,"blocked":0,"held":0,"sold":2},"history":"0000000000000000","sequence":13,"showtimeId":"showtime_0008000000001","since":null,"states":{"Circle-A-1":"available","Circle-A-2":"available","Circle-A-3":"available","Circle-A-4":"available","Stalls-A-1":"sold","Stalls-A-2":"sold","Stalls-A-3":"available","Stalls-B-1":"available","Stalls-B-2":"available","Stalls-B-3":"available"}}
+        200 {"active":0,"availability":[{"available":4,"category":"Stalls","price":{"amount":5000,"currency":"EUR"}},{"available":9,"category":"Circle","price":{"amount":2500,"currency":"EUR"}}],"closesAt":"2026-12-24T18:30:00Z","commitment":"f108f4c1ab206ba5941d16775342519259d600f89988d05144427b7f008262b3","cursor":1,"entrants":0,"history":"0000000000000000","joined":1,"lastUpdated":"2026-11-20T09:00:11Z","message":null,"method":"fifo","opensAt":"2026-11-20T09:00:00Z","prequeueAt":null,"rateAchieved":5,"ratePerMinute":60,"refreshIntervalSeconds":5,"sequence":13,"showtimeId":"showtime_0008000000001","state":"open","waitsForSeats":false}"#]].assert_eq(&lines.join("\n"));
+    world.cluster.audit();
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_line_says_who_is_next() {
+    let world = World::new();
+    let showtime = world.showtime(fifo()).await;
+    let entries = format!("/showtimes/{showtime}/queue/entries");
+    let (_, first, _) = world.admitted(&showtime).await;
+    world.admitted(&showtime).await;
+    let bob = world.guest().await;
+    let ticket = world.post(&entries).token(&bob).send().await.expect(StatusCode::CREATED);
+    let (ticket, queue_token) = (ticket["ticketId"].as_str().unwrap(), ticket["ticketToken"].as_str().unwrap());
+    let path = format!("{entries}/{ticket}");
+
+    // Both tokens can read it, and no others.
+    for token in [&bob, queue_token] {
+        let now = world.get(&path).token(token).send().await.expect(StatusCode::OK);
+        assert_eq!((&now["state"], &now["ahead"], &now["place"]), (&json!("waiting"), &json!(1), &json!(3)));
+        assert!((1..=30).contains(&now["pollAfterSeconds"].as_u64().unwrap()));
+    }
+    let eve = world.guest().await;
+    world.get(&path).token(&eve).send().await.expect_problem(404, "no_such_ticket");
+    world.get(&format!("{entries}/{first}")).token(queue_token).send().await.expect_problem(404, "no_such_ticket");
+    world.get(&path).send().await.expect_problem(401, "token_required");
+    world.call("DELETE", &path).token(&eve).send().await.expect_problem(404, "no_such_ticket");
+    world.post(&format!("{path}/claim")).token(&eve).send().await.expect_problem(404, "no_such_ticket");
+
+    let problem = world.post(&format!("{path}/claim")).token(&bob).send().await;
+    assert_eq!(problem.expect_problem(409, "not_called_yet")["ahead"], 1);
+    // A ticket token only opens its ticket.
+    let holds = format!("/showtimes/{showtime}/holds");
+    let seats = json!({"seats": ["Stalls-A-1"]});
+    for token in [queue_token, &bob] {
+        let answer = world.post(&holds).token(token).key("h").json(seats.clone()).send().await;
+        answer.expect_problem(403, "not_admitted");
+    }
+    world.post(&entries).token(queue_token).send().await.expect_problem(403, "wrong_token");
+
+    world.call("DELETE", &path).token(&bob).send().await.expect(StatusCode::NO_CONTENT);
+    world.post(&format!("{path}/claim")).token(&bob).send().await.expect_problem(410, "ticket_over");
+    let again = world.post(&entries).token(&bob).send().await.expect(StatusCode::OK);
+    assert_eq!((&again["ticketId"], &again["state"]), (&json!(ticket), &json!("left")));
+}
+
+#[tokio::test(start_paused = true)]
+async fn holds_are_all_or_nothing_and_expire() {
+    let world = World::new();
+    let showtime = world.showtime(fifo()).await;
+    let holds = format!("/showtimes/{showtime}/holds");
+    let (ann, _, ann_in) = world.admitted(&showtime).await;
+    let (bob, _, bob_in) = world.admitted(&showtime).await;
+    let hold =
+        async |token: &str, key: &str, body: Value| world.post(&holds).token(token).key(key).json(body).send().await;
+
+    let taken = hold(&ann_in, "1", json!({"seats": ["Stalls-A-1", "Circle-A-4"]})).await.expect(StatusCode::CREATED);
+    let answer = hold(&bob_in, "1", json!({"seats": ["Stalls-A-1", "Stalls-A-2", "Circle-A-4"]})).await;
+    let problem = answer.expect_problem(409, "seats_unavailable");
+    assert_eq!(problem["seats"], json!(["Stalls-A-1", "Circle-A-4"]));
+    // The refusal is remembered too.
+    let answer = hold(&bob_in, "1", json!({"seats": ["Stalls-A-1", "Stalls-A-2", "Circle-A-4"]})).await;
+    assert_eq!(answer.header("idempotency-replayed"), "true");
+    answer.expect_problem(409, "seats_unavailable");
+    hold(&bob_in, "1", json!({"seats": ["Stalls-A-3"]})).await.expect_problem(422, "idempotency_key_reused");
+
+    let problem = hold(&bob_in, "2", json!({"seats": ["Stalls-Z-9", "Stalls-A-2"]})).await;
+    assert_eq!(problem.expect_problem(422, "no_such_seat")["seats"], json!(["Stalls-Z-9"]));
+    hold(&bob_in, "3", json!({"seats": []})).await.expect_problem(422, "out_of_bounds");
+    hold(&bob_in, "4", json!({})).await.expect_problem(400, "malformed_request");
+    hold(&bob_in, "5", json!({"seats": ["Stalls-A-2"], "quantity": 1})).await.expect_problem(400, "malformed_request");
+    hold(&bob_in, "6", json!({"area": "Nowhere", "quantity": 1})).await.expect_problem(422, "no_such_area");
+    let all: Vec<String> = (1..=3).flat_map(|n| [format!("Stalls-A-{n}"), format!("Stalls-B-{n}")]).collect();
+    let more = [all, vec!["Circle-A-1".to_owned()]].concat();
+    assert_eq!(hold(&bob_in, "7", json!({"seats": more})).await.expect_problem(422, "too_many_seats")["max"], 6);
+    let standing = hold(&bob_in, "8", json!({"area": "Standing", "quantity": 2})).await.expect(StatusCode::CREATED);
+    assert_eq!(
+        standing["areas"][0],
+        json!({"area": "Standing", "quantity": 2, "category": "Circle", "price": support::eur(2_500)})
+    );
+
+    // Somebody else's hold looks as if it did not exist.
+    let id = taken["holdId"].as_str().unwrap();
+    let path = format!("/holds/{id}");
+    world.get(&path).token(&bob).send().await.expect_problem(404, "no_such_hold");
+    world.call("DELETE", &path).token(&bob).send().await.expect_problem(404, "no_such_hold");
+    world.post(&format!("{path}/extend")).token(&bob).send().await.expect_problem(404, "no_such_hold");
+    let body = json!({"holdId": id, "email": "bob@example.org"});
+    world.post("/orders").token(&bob).key("o").json(body).send().await.expect_problem(404, "no_such_hold");
+
+    world.pass(Duration::from_secs(301)).await;
+    world.get(&path).token(&ann).send().await.expect_problem(410, "hold_gone");
+    let body = json!({"holdId": id, "email": "ann@example.org"});
+    world.post("/orders").token(&ann).key("o").json(body).send().await.expect_problem(410, "hold_gone");
+    let seats = world.get(&format!("/showtimes/{showtime}/seats")).send().await.expect(StatusCode::OK);
+    assert_eq!(seats["counts"], json!({"available": 10, "held": 0, "sold": 0, "blocked": 0}));
+    assert_eq!(seats["areas"], json!({"Standing": {"capacity": 5, "available": 5, "held": 0, "sold": 0}}));
+
+    let given = hold(&ann_in, "9", json!({"seats": ["Stalls-A-1"]})).await.expect(StatusCode::CREATED);
+    let path = format!("/holds/{}", given["holdId"].as_str().unwrap());
+    world.call("DELETE", &path).token(&ann_in).send().await.expect(StatusCode::NO_CONTENT);
+    world.get(&path).token(&ann).send().await.expect_problem(410, "hold_gone");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_hold_is_changed_without_losing_the_rest() {
+    let world = World::new();
+    let showtime = world.showtime(fifo()).await;
+    let holds = format!("/showtimes/{showtime}/holds");
+    let (ann, _, ann_in) = world.admitted(&showtime).await;
+    let (bob, _, bob_in) = world.admitted(&showtime).await;
+    let body = json!({"seats": ["Stalls-A-1", "Stalls-A-2"]});
+    let hold = world.post(&holds).token(&ann_in).key("1").json(body).send().await.expect(StatusCode::CREATED);
+    let body = json!({"seats": ["Stalls-B-1"]});
+    world.post(&holds).token(&bob_in).key("1").json(body).send().await.expect(StatusCode::CREATED);
+    let path = format!("/holds/{}", hold["holdId"].as_str().unwrap());
+    let change = async |token: &str, key: &str, body: Value| {
+        world.call("PATCH", &path).token(token).key(key).json(body).send().await
+    };
+    let ids = |hold: &Value| -> Vec<Value> {
+        hold["seats"].as_array().unwrap().iter().map(|seat| seat["id"].clone()).collect()
+    };
+
+    let swap = json!({"add": {"seats": ["Stalls-A-3"]}, "remove": {"seats": ["Stalls-A-1"]}});
+    let changed = change(&ann, "2", swap.clone()).await.expect(StatusCode::OK);
+    assert_eq!(ids(&changed), ["Stalls-A-2", "Stalls-A-3"]);
+    assert_eq!((&changed["holdId"], &changed["expiresAt"]), (&hold["holdId"], &hold["expiresAt"]));
+    let again = change(&ann, "2", swap).await;
+    assert_eq!(again.header("idempotency-replayed"), "true");
+    assert_eq!(again.expect(StatusCode::OK), changed);
+    let more = json!({"add": {"area": "Standing", "quantity": 2}, "remove": null});
+    let changed = change(&ann_in, "3", more).await.expect(StatusCode::OK);
+    assert_eq!((&changed["areas"][0]["quantity"], &changed["total"]), (&json!(2), &support::eur(15_000)));
+    let best = json!({"add": {"best": {"quantity": 1, "category": "Circle"}}});
+    assert_eq!(ids(&change(&ann, "4", best).await.expect(StatusCode::OK)).len(), 3);
+
+    // All or nothing.
+    let before = world.get(&path).token(&ann).send().await.expect(StatusCode::OK);
+    let greedy = json!({"add": {"seats": ["Stalls-B-1"]}, "remove": {"seats": ["Stalls-A-2"]}});
+    let problem = change(&ann, "5", greedy).await.expect_problem(409, "seats_unavailable");
+    assert_eq!(problem["seats"], json!(["Stalls-B-1"]));
+    let refused = [
+        (json!({"remove": {"seats": ["Stalls-A-1"]}}), 422, "not_held"),
+        (json!({"remove": {"seats": ["Stalls-Z-1"]}}), 422, "no_such_seat"),
+        (json!({"remove": {"area": "Standing", "quantity": 3}}), 422, "out_of_bounds"),
+        (json!({"remove": {"best": {"quantity": 1}}}), 422, "out_of_bounds"),
+        (json!({"add": {"area": "Standing", "quantity": 2}}), 422, "too_many_seats"),
+        (json!({"add": {"seats": ["Stalls-B-2"], "channel": "press"}}), 400, "malformed_request"),
+        (json!({"add": {}}), 400, "malformed_request"),
+        (json!({"seats": ["Stalls-B-2"]}), 400, "unknown_field"),
+        (json!({}), 422, "out_of_bounds"),
+    ];
+    for (number, (body, status, code)) in refused.into_iter().enumerate() {
+        change(&ann, &format!("r{number}"), body).await.expect_problem(status, code);
+    }
+    let one = json!({"add": {"seats": ["Stalls-B-2"]}});
+    change(&bob, "6", one.clone()).await.expect_problem(404, "no_such_hold");
+    let unkeyed = world.call("PATCH", &path).token(&ann).json(one.clone()).send().await;
+    unkeyed.expect_problem(400, "idempotency_key_required");
+    assert_eq!(world.get(&path).token(&ann).send().await.expect(StatusCode::OK), before);
+
+    world.call("DELETE", &path).token(&ann).send().await.expect(StatusCode::NO_CONTENT);
+    change(&ann, "7", one).await.expect_problem(410, "hold_gone");
+    world.cluster.audit();
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_is_not_yours_looks_like_what_never_was() {
+    let world = World::new();
+    world.cluster.raise();
+    let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
+    let (ann, bob, rival) =
+        (world.guest().await, world.guest().await, world.gateway.organizer_token("Globe").await.unwrap().token);
+    let hold = async |seat: &str| {
+        let call = world.post(&format!("/showtimes/{showtime}/holds")).token(&ann).key(seat);
+        let hold = call.json(json!({"seats": [seat]})).send().await.expect(StatusCode::CREATED);
+        hold["holdId"].as_str().unwrap().to_owned()
+    };
+    let (past, live, ordered) = (hold("Stalls-A-1").await, hold("Stalls-A-2").await, hold("Stalls-A-3").await);
+    world.call("DELETE", &format!("/holds/{past}")).token(&ann).send().await.expect(StatusCode::NO_CONTENT);
+    let body = json!({"holdId": ordered, "email": "ann@example.org"});
+    let order = world.post("/orders").token(&ann).key("o").json(body).send().await.expect(StatusCode::CREATED);
+    let order = order["orderId"].as_str().unwrap();
+
+    // Everything but the request's own id.
+    let answer = async |token: &str, method: &str, path: &str, body: Value| {
+        let answer = world.call(method, path).token(token).key(path).json(body).send().await;
+        let mut problem = answer.json();
+        problem.as_object_mut().unwrap().remove("requestId");
+        (answer.status, problem)
+    };
+    // A gateway that did not see them end gives the same answers.
+    let later = world.another_gateway();
+    let never = "hold_0008000000099";
+    for (method, rest) in [("GET", ""), ("PATCH", ""), ("DELETE", ""), ("POST", "/extend")] {
+        let of = async |hold: &str| {
+            let body = if method == "PATCH" { json!({"add": {"seats": ["Stalls-B-1"]}}) } else { json!({}) };
+            answer(&bob, method, &format!("/holds/{hold}{rest}"), body).await
+        };
+        let expected = of(never).await;
+        for hold in [&past, &live, &ordered] {
+            assert_eq!(of(hold).await, expected, "{method} {rest}");
+        }
+    }
+    for hold in [&past, &live, &ordered, &never.to_owned()] {
+        let call = later.call("GET", &format!("/holds/{hold}"));
+        call.token(&bob).send().await.expect_problem(404, "no_such_hold");
+    }
+    later.call("GET", &format!("/holds/{past}")).token(&ann).send().await.expect_problem(410, "hold_gone");
+    let buy = async |hold: &str| {
+        let call = world.post("/orders").token(&bob).key(hold).json(json!({"holdId": hold, "email": "b@example.org"}));
+        let answer = call.send().await;
+        (answer.status, answer.json()["detail"].clone())
+    };
+    let expected = buy(never).await;
+    for hold in [&past, &live, &ordered] {
+        assert_eq!(buy(hold).await, expected);
+    }
+
+    let never = "order_0008000000099";
+    let refund = json!({"reason": "mine"});
+    let pay = json!({"method": {"type": "card", "token": "tok_ok"}});
+    for (token, method, rest, body) in [
+        (&bob, "GET", "", json!({})),
+        (&bob, "GET", "/passes", json!({})),
+        (&bob, "POST", "/cancel", json!({})),
+        (&bob, "POST", "/payments", pay),
+        (&bob, "POST", "/refunds", refund.clone()),
+        (&rival, "GET", "", json!({})),
+        (&rival, "POST", "/refunds", refund),
+    ] {
+        let expected = answer(token, method, &format!("/orders/{never}{rest}"), body.clone()).await;
+        assert_eq!(answer(token, method, &format!("/orders/{order}{rest}"), body).await, expected, "{method} {rest}");
+    }
+
+    // The house sees its orders in the same form as their buyers.
+    let path = format!("/orders/{order}");
+    let seen = world.get(&path).token(&world.organizer().await).send().await.expect(StatusCode::OK);
+    assert_eq!(seen, world.get(&path).token(&ann).send().await.json());
+}
+
+#[tokio::test(start_paused = true)]
+async fn orders_belong_to_their_buyer_and_are_paid_once() {
+    let world = World::new();
+    let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
+    let (ann, bob) = (world.guest().await, world.guest().await);
+    let holds = format!("/showtimes/{showtime}/holds");
+    let order = async |key: &str, seat: &str| {
+        let hold = world.post(&holds).token(&ann).key(key).json(json!({"seats": [seat]})).send().await;
+        let hold = hold.expect(StatusCode::CREATED)["holdId"].clone();
+        let key = format!("{key}-order");
+        let body = json!({"holdId": hold, "email": "ann@example.org"});
+        let order = world.post("/orders").token(&ann).key(&key).json(body).send().await.expect(StatusCode::CREATED);
+        format!("/orders/{}", order["orderId"].as_str().unwrap())
+    };
+    let pay = async |order: &str, key: &str, card: &str| {
+        let body = json!({"method": {"type": "card", "token": card}});
+        world.post(&format!("{order}/payments")).token(&ann).key(key).json(body).send().await
+    };
+
+    let first = order("a", "Stalls-A-1").await;
+    world.get(&first).token(&bob).send().await.expect_problem(404, "no_such_order");
+    world.post(&format!("{first}/cancel")).token(&bob).send().await.expect_problem(404, "no_such_order");
+    let body = json!({"method": {"type": "card", "token": "tok_ok"}});
+    let answer = world.post(&format!("{first}/payments")).token(&bob).key("b").json(body).send().await;
+    answer.expect_problem(404, "no_such_order");
+
+    pay(&first, "c", "tok_stolen").await.expect_problem(422, "unknown_card");
+    assert_eq!(pay(&first, "d", "tok_declined").await.expect(StatusCode::OK)["status"], "failed");
+    pay(&first, "d", "tok_ok").await.expect_problem(422, "idempotency_key_reused");
+
+    // The response to a successful payment is lost; a retry does not charge again.
+    *world.cluster.fault.lock() = Some((1, Fault::LostAnswer));
+    pay(&first, "e", "tok_ok").await.expect_problem(503, "outcome_unknown");
+    let paid = pay(&first, "e", "tok_ok").await;
+    assert_eq!(paid.header("idempotency-replayed"), "true");
+    let paid = paid.expect(StatusCode::OK);
+    assert_eq!((&paid["status"], &paid["order"]["state"]), (&json!("succeeded"), &json!("completed")));
+    assert_eq!(paid["order"]["captured"], support::eur(5_000));
+    // A second payment of a paid order is refused before anybody is charged.
+    assert_eq!(pay(&first, "f", "tok_ok").await.expect_problem(409, "wrong_order_state")["state"], "completed");
+    world.post(&format!("{first}/cancel")).token(&ann).send().await.expect_problem(409, "wrong_order_state");
+
+    let second = order("g", "Stalls-A-2").await;
+    let canceled = world.post(&format!("{second}/cancel")).token(&ann).send().await.expect(StatusCode::OK);
+    assert_eq!(canceled["state"], "canceled");
+    let third = order("h", "Stalls-A-3").await;
+    world.pass(Duration::from_secs(601)).await;
+    assert_eq!(world.get(&third).token(&ann).send().await.expect(StatusCode::OK)["state"], "expired");
+    pay(&third, "i", "tok_ok").await.expect_problem(409, "wrong_order_state");
+}
+
+/// A payment provider that takes a second for each charge.
+#[derive(Default)]
+struct Bank {
+    charged: Mutex<BTreeMap<PaymentId, PaymentOutcome>>,
+    /// It takes the money, and then does not answer.
+    is_silent: AtomicBool,
+    /// Requests do not reach it.
+    is_cut_off: AtomicBool,
+}
+
+impl PaymentProvider for Bank {
+    fn charge<'a>(&'a self, charge: Charge<'a>) -> BoxFuture<'a, Result<PaymentOutcome, ChargeError>> {
+        Box::pin(async move {
+            tokio::time::sleep(Duration::from_secs(1)).await;
+            if !self.is_cut_off.load(Ordering::SeqCst) {
+                self.charged.lock().insert(charge.payment, PaymentOutcome::Succeeded);
+            }
+            let is_heard = !self.is_silent.load(Ordering::SeqCst) && !self.is_cut_off.load(Ordering::SeqCst);
+            if is_heard { Ok(PaymentOutcome::Succeeded) } else { Err(ChargeError::NoAnswer) }
+        })
+    }
+
+    fn status(&self, payment: PaymentId) -> BoxFuture<'_, Result<Option<PaymentOutcome>, ChargeError>> {
+        Box::pin(async move { Ok(self.charged.lock().get(&payment).copied()) })
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn two_payments_at_once_charge_once() {
+    let world = World::new();
+    let bank = Arc::new(Bank::default());
+    let (cluster, clock, ids) = (world.cluster.clone(), world.clock.clone(), world.ids.clone());
+    let gateway = Gateway::with_payments(support::config(), cluster, clock, ids, bank.clone());
+    let world = World { router: gateway.router(), gateway, ..world };
+    let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
+    let ann = world.guest().await;
+    let order = async |seat: &str| {
+        let holds = format!("/showtimes/{showtime}/holds");
+        let hold = world.post(&holds).token(&ann).key(seat).json(json!({"seats": [seat]})).send().await;
+        let body = json!({"holdId": hold.expect(StatusCode::CREATED)["holdId"], "email": "ann@example.org"});
+        let order = world.post("/orders").token(&ann).key(&format!("{seat}-order")).json(body).send().await;
+        format!("/orders/{}", order.expect(StatusCode::CREATED)["orderId"].as_str().unwrap())
+    };
+    let pay = async |order: &str, key: &str| {
+        let body = json!({"method": {"type": "card", "token": "tok_bank"}});
+        world.post(&format!("{order}/payments")).token(&ann).key(key).json(body).send().await
+    };
+
+    // A double click, each with a key of its own.
+    let first = order("Stalls-A-1").await;
+    let (one, other) = tokio::join!(pay(&first, "a"), pay(&first, "b"));
+    let paid = one.expect(StatusCode::OK);
+    assert_eq!((&paid["order"]["state"], &paid["order"]["refundDue"]), (&json!("completed"), &support::eur(0)));
+    other.expect_problem(409, "payment_in_progress");
+    assert_eq!(bank.charged.lock().len(), 1);
+
+    // The outcome of a charge without a response is found by the next payment.
+    bank.is_silent.store(true, Ordering::SeqCst);
+    let second = order("Stalls-A-2").await;
+    pay(&second, "c").await.expect_problem(503, "outcome_unknown");
+    assert_eq!(pay(&second, "d").await.expect_problem(409, "wrong_order_state")["state"], "completed");
+    assert_eq!(bank.charged.lock().len(), 2);
+
+    // A charge that never arrived blocks others until it cannot arrive any more.
+    bank.is_cut_off.store(true, Ordering::SeqCst);
+    let third = order("Stalls-A-3").await;
+    pay(&third, "e").await.expect_problem(503, "outcome_unknown");
+    bank.is_cut_off.store(false, Ordering::SeqCst);
+    bank.is_silent.store(false, Ordering::SeqCst);
+    pay(&third, "f").await.expect_problem(409, "payment_in_progress");
+    world.pass(Duration::from_secs(61)).await;
+    assert_eq!(pay(&third, "f").await.expect(StatusCode::OK)["order"]["state"], "completed");
+    assert_eq!(bank.charged.lock().len(), 3);
+
+    // While the cluster is being upgraded, orders are paid as before.
+    let fourth = order("Stalls-B-1").await;
+    *world.cluster.fault.lock() = Some((0, Fault::LowLevel));
+    assert_eq!(pay(&fourth, "g").await.expect(StatusCode::OK)["order"]["state"], "completed");
+    world.cluster.audit();
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_costs_nothing_is_ordered_without_a_card() {
+    let world = World::new();
+    let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"});
+    let prices = json!({"Stalls": support::eur(0), "Circle": support::eur(0)});
+    let showtime = world.priced_showtime(support::venue(), sale, prices).await;
+    let ann = world.guest().await;
+    let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&ann).key("a");
+    let hold = hold.json(json!({"seats": ["Stalls-A-1"]})).send().await.expect(StatusCode::CREATED);
+    let body = json!({"holdId": hold["holdId"], "email": "ann@example.org"});
+    // The gateway fails between placing the order and completing it. A retry completes it.
+    *world.cluster.fault.lock() = Some((1, Fault::LostCommand));
+    let ask = async || world.post("/orders").token(&ann).key("b").json(body.clone()).send().await;
+    ask().await.expect_problem(503, "outcome_unknown");
+    for _ in 0..2 {
+        let order = ask().await.expect(StatusCode::CREATED);
+        assert_eq!((&order["state"], &order["total"]), (&json!("completed"), &support::eur(0)));
+    }
+    assert_eq!(world.seats_in_truth(&showtime)["counts"]["sold"], 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_line_tells_who_is_really_ahead_and_goes_on_after_it_was_closed() {
+    let world = World::new();
+    world.cluster.name_history(1);
+    let sale = json!({"method": "draw", "opensAt": "2026-11-21T09:00:00Z", "admission": {"maxActive": 1}});
+    let showtime = world.showtime(sale).await;
+    let entries = format!("/showtimes/{showtime}/queue/entries");
+    let turn = async |what: &str| {
+        let path = format!("/showtimes/{showtime}/queue/{what}");
+        world.post(&path).token(&world.organizer().await).send().await.expect(StatusCode::OK)
+    };
+    let mut tickets = Vec::new();
+    // The sale has no time for joining, so people can join at once.
+    for _ in 0..10 {
+        let guest = world.guest().await;
+        let ticket = world.post(&entries).token(&guest).send().await.expect(StatusCode::CREATED);
+        assert_eq!(ticket["state"], "prequeue");
+        tickets.push((format!("{entries}/{}", ticket["ticketId"].as_str().unwrap()), guest));
+    }
+    turn("open").await;
+    world.pass(Duration::from_secs(1)).await;
+    let see = async |(path, guest): &(String, String)| world.get(path).token(guest).send().await.expect(StatusCode::OK);
+    let mut places = Vec::new();
+    for ticket in tickets {
+        places.push((see(&ticket).await["place"].as_u64().unwrap(), ticket));
+    }
+    places.sort();
+    for (_, (path, guest)) in &places[1..9] {
+        world.call("DELETE", path).token(guest).send().await.expect(StatusCode::NO_CONTENT);
+    }
+    let last = &places[9].1;
+    let view = see(last).await;
+    assert_eq!((&view["state"], &view["place"], &view["ahead"]), (&json!("waiting"), &json!(10), &json!(1)));
+
+    turn("close").await;
+    let view = see(last).await;
+    assert_eq!((&view["state"], &view["place"], &view["ahead"]), (&json!("closed"), &json!(10), &Value::Null));
+    turn("open").await;
+    assert_eq!(see(last).await["state"], "waiting");
+}
+
+#[tokio::test(start_paused = true)]
+async fn seats_and_addresses_are_taken_as_they_were_meant() {
+    let world = World::new();
+    let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
+    let ann = world.guest().await;
+    let hold = async |key: &str, seats: Value| {
+        let call = world.post(&format!("/showtimes/{showtime}/holds")).token(&ann).key(key);
+        call.json(json!({"seats": seats})).send().await
+    };
+    let problem = hold("1", json!(["Stalls-A-1", "Stalls-A-2", "Stalls-A-1"])).await;
+    assert_eq!(problem.expect_problem(422, "seat_named_twice")["seats"], json!(["Stalls-A-1"]));
+    let held = hold("2", json!(["Stalls-A-1"])).await.expect(StatusCode::CREATED);
+    let order = async |key: &str, email: &str| {
+        let body = json!({"holdId": held["holdId"], "email": email});
+        world.post("/orders").token(&ann).key(key).json(body).send().await
+    };
+    for (key, email) in
+        ["a@b@c", "ann", "@example.org", "ann@", "ann@example..org", "ann lee@example.org", " ", "an\u{200b}n@b.org"]
+            .iter()
+            .enumerate()
+    {
+        let problem = order(&key.to_string(), email).await.expect_problem(422, "out_of_bounds");
+        assert_eq!(problem["field"], "email", "{email}");
+    }
+    let ordered = order("good", "\u{200b}ann@example.org ").await.expect(StatusCode::CREATED);
+    assert_eq!(ordered["email"], "ann@example.org");
+}
+
+#[tokio::test(start_paused = true)]
+async fn without_a_payment_provider_nothing_is_sold() {
+    let world = World::new();
+    let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
+    let (ann, poor) = (world.guest().await, world.another_gateway_without_payments());
+    let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&ann).key("h");
+    let hold = hold.json(json!({"seats": ["Stalls-A-1"]})).send().await.expect(StatusCode::CREATED);
+    let body = json!({"holdId": hold["holdId"], "email": "ann@example.org"});
+    let order = poor.post("/orders").token(&ann).key("o").json(body.clone()).send().await;
+    order.expect_problem(403, "no_payment_provider");
+    // The seats are still held, and another gateway can sell them.
+    let order = world.post("/orders").token(&ann).key("o").json(body).send().await.expect(StatusCode::CREATED);
+    let payments = format!("/orders/{}/payments", order["orderId"].as_str().unwrap());
+    let card = json!({"method": {"type": "card", "token": "tok_ok"}});
+    let answer = poor.post(&payments).token(&ann).key("p").json(card.clone()).send().await;
+    answer.expect_problem(403, "no_payment_provider");
+    world.post(&payments).token(&ann).key("p").json(card).send().await.expect(StatusCode::OK);
+}
+
+/// Decodes the code of a pass, as a door does: the number of its key, the signed data, the signature.
+fn read_code(code: &str) -> (u8, Vec<u8>, Vec<u8>) {
+    let digits: Vec<usize> =
+        code.chars().map(|c| "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:".find(c).unwrap()).collect();
+    let pairs = digits.chunks(3).map(|three| three.iter().rev().fold(0, |value, digit| value * 45 + digit));
+    let bytes: Vec<u8> = pairs.flat_map(|pair| u16::try_from(pair).unwrap().to_be_bytes()).collect();
+    assert_eq!((code.len(), bytes.len(), bytes[0]), (132, 88, 1));
+    (bytes[1], bytes[..24].to_vec(), bytes[24..].to_vec())
+}
+
+#[tokio::test(start_paused = true)]
+async fn whoever_has_paid_gets_a_pass_for_each_place() {
+    let world = World::new();
+    let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
+    // Refunded places are remembered from level 2 on.
+    world.cluster.name_history(1);
+    let (ann, bob) = (world.guest().await, world.guest().await);
+    let holds = format!("/showtimes/{showtime}/holds");
+    let body = json!({"seats": ["Stalls-A-1", "Circle-A-4"]});
+    let hold = world.post(&holds).token(&ann).key("1").json(body).send().await.expect(StatusCode::CREATED);
+    let path = format!("/holds/{}", hold["holdId"].as_str().unwrap());
+    let body = json!({"add": {"area": "Standing", "quantity": 2}});
+    world.call("PATCH", &path).token(&ann).key("more").json(body).send().await.expect(StatusCode::OK);
+    let body = json!({"holdId": hold["holdId"], "email": "ann@example.org"});
+    let order = world.post("/orders").token(&ann).key("2").json(body).send().await.expect(StatusCode::CREATED);
+    let order = format!("/orders/{}", order["orderId"].as_str().unwrap());
+    let path = format!("{order}/passes");
+    let passes = async || world.get(&path).token(&ann).send().await.expect(StatusCode::OK)["items"].clone();
+    assert_eq!(passes().await, json!([]), "nothing is paid");
+    let body = json!({"method": {"type": "card", "token": "tok_ok"}});
+    world.post(&format!("{order}/payments")).token(&ann).key("3").json(body).send().await.expect(StatusCode::OK);
+
+    let all = passes().await;
+    let all = all.as_array().unwrap();
+    let places: Vec<&Value> = all.iter().flat_map(|pass| [&pass["seat"]["id"], &pass["area"]["id"]]).collect();
+    let null = &Value::Null;
+    let (first, last, standing) = (&json!("Stalls-A-1"), &json!("Circle-A-4"), &json!("Standing"));
+    assert_eq!(places, [first, null, last, null, null, standing, null, standing]);
+    assert_eq!(all[0]["seat"], json!({"id": "Stalls-A-1", "category": "Stalls", "price": support::eur(5_000)}));
+    assert_eq!((&all[0]["holder"], &all[0]["state"]), (&json!("ann@example.org"), &json!("valid")));
+
+    // Doors get the public keys from any gateway, and need no network afterwards.
+    let keys = world.another_gateway().get("/.well-known/pass-keys.json").send().await.expect(StatusCode::OK);
+    assert!(keys["keys"].as_array().unwrap().iter().all(|key| key.get("d").is_none()), "{keys}");
+    let mut said = Vec::new();
+    for pass in all {
+        let (key, signed, signature) = read_code(pass["code"].as_str().unwrap());
+        assert_eq!(keys["keys"][0]["kid"], key.to_string());
+        let point = BASE64_URL_SAFE_NO_PAD.decode(keys["keys"][0]["x"].as_str().unwrap()).unwrap();
+        UnparsedPublicKey::new(&ED25519, point).verify(&signed, &signature).unwrap();
+        assert_eq!(ShowtimeId(u64::from_be_bytes(signed[2..10].try_into().unwrap())).to_string(), showtime);
+        let in_code = OrderId(u64::from_be_bytes(signed[10..18].try_into().unwrap()));
+        assert_eq!(format!("/orders/{in_code}"), order);
+        said.push(signed[18..].to_vec());
+    }
+    // Seats have their id in the layout; places have their area and index; all are of the first generation.
+    assert_eq!(said, [[0, 0, 0, 0, 0, 1], [0, 0, 0, 9, 0, 1], [128, 0, 0, 0, 0, 1], [128, 0, 0, 1, 0, 1]]);
+
+    world.get(&path).token(&bob).send().await.expect_problem(404, "no_such_order");
+    world.get(&path).send().await.expect_problem(401, "token_required");
+    world.get("/orders/order_0008000000009/passes").token(&ann).send().await.expect_problem(404, "no_such_order");
+
+    // Refunded passes are void, and the others stay as they are.
+    let organizer = world.organizer().await;
+    let refund = async |body: Value| {
+        let path = format!("{order}/refunds");
+        world.post(&path).token(&organizer).json(body).send().await.expect(StatusCode::ACCEPTED);
+    };
+    refund(json!({"seats": ["Stalls-A-1"], "reason": "ill"})).await;
+    let now = passes().await;
+    assert_eq!(now.as_array().unwrap()[..3], all[1..]);
+    let void = &now[3];
+    assert_eq!((&void["passId"], &void["state"], &void["code"]), (&all[0]["passId"], &json!("void"), null));
+    refund(json!({"reason": "rain"})).await;
+    assert!(passes().await.as_array().unwrap().iter().all(|pass| pass["state"] == "void"));
+    assert_eq!(passes().await.as_array().unwrap().len(), 4);
+}
+
+#[tokio::test(start_paused = true)]
+async fn keys_are_required_where_repeating_would_hurt() {
+    let world = World::new();
+    let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
+    let ann = world.guest().await;
+    let holds = format!("/showtimes/{showtime}/holds");
+    let seats = json!({"seats": ["Stalls-A-1"]});
+    let send = async |path: &str, body: &Value| world.post(path).token(&ann).json(body.clone()).send().await;
+    send(&holds, &seats).await.expect_problem(400, "idempotency_key_required");
+    let order = json!({"holdId": "hold_0000000000000", "email": "a@b"});
+    send("/orders", &order).await.expect_problem(400, "idempotency_key_required");
+    let payment = json!({"method": {"type": "card", "token": "tok_ok"}});
+    send("/orders/order_0000000000000/payments", &payment).await.expect_problem(400, "idempotency_key_required");
+    for key in ["", &"k".repeat(256), "schlüssel", "tab\tbed"] {
+        let answer = world.post(&holds).token(&ann).key(key).json(seats.clone()).send().await;
+        answer.expect_problem(400, "invalid_idempotency_key");
+    }
+    let twice = world.post(&holds).token(&ann).key("a").key("b").json(seats.clone()).send().await;
+    twice.expect_problem(400, "invalid_idempotency_key");
+
+    // A key works the same on another gateway, and only for its user.
+    let held = world.post(&holds).token(&ann).key("k").json(seats.clone()).send().await;
+    let other = world.another_gateway();
+    let replayed = other.post(&holds).token(&ann).key("k").json(seats.clone()).send().await;
+    assert_eq!(replayed.header("idempotency-replayed"), "true");
+    assert_eq!(replayed.body, held.body);
+    let bob = world.guest().await;
+    let answer = world.post(&holds).token(&bob).key("k").json(seats).send().await;
+    answer.expect_problem(409, "seats_unavailable");
+}
+
+/// Found by `vestibule-sim run --seed 3`: if changes were not remembered any more, an old cached body was returned.
+#[tokio::test(start_paused = true)]
+async fn whoever_has_seen_more_elsewhere_is_not_shown_an_older_body() {
+    let seats_age_max = Duration::from_secs(60);
+    let world = World::with(GatewayConfig { changes_max: 1, seats_age_max, ..support::config() });
+    let other = world.another_gateway();
+    let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
+    let path = format!("/showtimes/{showtime}/seats");
+    world.get(&path).send().await.expect(StatusCode::OK);
+    let ann = other.guest().await;
+    let hold = async |key: &str, seats: Value| {
+        let holds = format!("/showtimes/{showtime}/holds");
+        other.post(&holds).token(&ann).key(key).json(json!({"seats": seats})).send().await.expect(StatusCode::CREATED);
+        other.get(&path).send().await.expect(StatusCode::OK)["sequence"].as_u64().unwrap()
+    };
+    let since = hold("1", json!(["Stalls-A-1"])).await;
+    hold("2", json!(["Stalls-A-2", "Stalls-A-3"])).await;
+    world.pass(Duration::from_secs(1)).await;
+    let seen = world.get(&format!("{path}?since={since}")).send().await.expect(StatusCode::OK);
+    assert_eq!(seen["since"], Value::Null, "what changed since is not remembered");
+    assert!(seen["sequence"].as_u64().unwrap() >= since, "{seen}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn seats_are_served_from_memory() {
+    let world = World::new();
+    let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
+    let path = format!("/showtimes/{showtime}/seats");
+    let all = world.get(&path).send().await;
+    assert_eq!(all.header("cache-control"), "no-cache");
+    let all = all.expect(StatusCode::OK);
+    assert_eq!(all["states"].as_object().unwrap().len(), 10);
+    assert_eq!(all["since"], Value::Null);
+    let since = all["sequence"].as_u64().unwrap();
+
+    let ann = world.guest().await;
+    let holds = format!("/showtimes/{showtime}/holds");
+    let hold = async |key: &str, body: Value| {
+        let answer = world.post(&holds).token(&ann).key(key).json(body).send().await;
+        answer.expect(StatusCode::CREATED)["holdId"].as_str().unwrap().to_owned()
+    };
+    let first = hold("1", json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
+    hold("2", json!({"area": "Standing", "quantity": 3})).await;
+    world.pass(Duration::from_secs(1)).await;
+    let asked = world.cluster.queries.load(std::sync::atomic::Ordering::SeqCst);
+    let changed = world.get(&format!("{path}?since={since}")).send().await.expect(StatusCode::OK);
+    assert_eq!(changed["since"], since);
+    assert_eq!(changed["states"], json!({"Stalls-A-1": "held", "Stalls-A-2": "held"}));
+    assert_eq!(changed["counts"], json!({"available": 8, "held": 2, "sold": 0, "blocked": 0}));
+    assert_eq!(changed["areas"]["Standing"], json!({"capacity": 5, "available": 2, "held": 3, "sold": 0}));
+    let now = changed["sequence"].as_u64().unwrap();
+    for _ in 0..100 {
+        let nothing = world.get(&format!("{path}?since={now}")).send().await.expect(StatusCode::OK);
+        assert_eq!((&nothing["states"], &nothing["sequence"]), (&json!({}), &json!(now)));
+        world.get(&path).send().await.expect(StatusCode::OK);
+    }
+    // A sequence later than the group's last event belongs to another history, so all seats are returned. Only the
+    // group can tell, which takes one query.
+    let ahead = world.get(&format!("{path}?since={}", now + 5)).send().await.expect(StatusCode::OK);
+    assert_eq!((ahead["states"].as_object().unwrap().len(), &ahead["since"]), (10, &Value::Null));
+    // Too long ago, so all seats are returned.
+    let old = world.get(&format!("{path}?since=0")).send().await.expect(StatusCode::OK);
+    assert_eq!((old["states"].as_object().unwrap().len(), &old["since"]), (10, &Value::Null));
+    assert_eq!(
+        world.cluster.queries.load(std::sync::atomic::Ordering::SeqCst),
+        asked + 1,
+        "reads must not query the cluster"
+    );
+    world.get(&format!("{path}?since=yesterday")).send().await.expect_problem(400, "malformed_request");
+
+    // The feed is interrupted for too long, so the changes in between are unknown and all seats are returned.
+    world.cluster.down.store(true, std::sync::atomic::Ordering::SeqCst);
+    world.pass(Duration::from_secs(1)).await;
+    assert_eq!(world.get(&path).send().await.expect(StatusCode::OK)["counts"]["held"], 2);
+    world.cluster.too_old.store(true, std::sync::atomic::Ordering::SeqCst);
+    world.cluster.down.store(false, std::sync::atomic::Ordering::SeqCst);
+    world.call("DELETE", &format!("/holds/{first}")).token(&ann).send().await.expect(StatusCode::NO_CONTENT);
+    world.pass(Duration::from_secs(5)).await;
+    let after = world.get(&format!("{path}?since={now}")).send().await.expect(StatusCode::OK);
+    assert_eq!((after["states"].as_object().unwrap().len(), &after["since"]), (10, &Value::Null));
+    assert_eq!(after["counts"]["available"], 10);
+
+    world.get("/showtimes/showtime_0000000000000/seats").send().await.expect_problem(404, "no_such_showtime");
+    world.get("/showtimes/nonsense/seats").send().await.expect_problem(404, "no_such_showtime");
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_public_status_is_one_question_for_everybody() {
+    let world = World::new();
+    let showtime = world.showtime(fifo()).await;
+    let path = format!("/showtimes/{showtime}/queue");
+    let first = world.get(&path).send().await;
+    assert_eq!(first.header("cache-control"), "public, max-age=1");
+    let (ann, bob) = (world.guest().await, world.guest().await);
+    for token in [&ann, &bob] {
+        let entries = format!("/showtimes/{showtime}/queue/entries");
+        world.post(&entries).token(token).send().await.expect(StatusCode::CREATED);
+    }
+    let asked = world.cluster.queries.load(std::sync::atomic::Ordering::SeqCst);
+    for _ in 0..1_000 {
+        let same = world.get(&path).token(&ann).send().await;
+        assert_eq!(same.body, first.body);
+    }
+    assert_eq!(world.cluster.queries.load(std::sync::atomic::Ordering::SeqCst), asked);
+    world.pass(Duration::from_secs(2)).await;
+    let later = world.get(&path).send().await;
+    assert_eq!(later.json()["joined"], 2);
+    let elsewhere = world.another_gateway().get(&path).send().await;
+    assert_eq!(elsewhere.body, later.body);
+}
+
+/// Found by seed 138 of the simulator: an existing showtime was answered with 404.
+#[tokio::test(start_paused = true)]
+async fn what_a_replica_has_not_heard_of_yet_is_found_all_the_same() {
+    let world = World::new();
+    let showtime = world.showtime(json!({"method": "draw", "prequeueAt": "2026-11-20T09:00:00Z"})).await;
+    let path = format!("/showtimes/{showtime}");
+    world.cluster.behind.store(true, std::sync::atomic::Ordering::SeqCst);
+    for part in ["queue", "queue/draw", "seats"] {
+        world.get(&format!("{path}/{part}")).send().await.expect(StatusCode::OK);
+    }
+    // The same on a gateway that has not cached it.
+    let elsewhere = world.another_gateway();
+    let about = elsewhere.get(&path).send().await.expect(StatusCode::OK);
+    let event = format!("/events/{}", about["eventId"].as_str().expect("a showtime is of an event"));
+    let event = elsewhere.get(&event).send().await.expect(StatusCode::OK);
+    assert_eq!(event["showtimes"][0]["showtimeId"], showtime);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_look_at_the_seats_finds_what_the_gateway_answered() {
+    let world = World::new();
+    let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
+    let path = format!("/showtimes/{showtime}/seats");
+    let counts = async || world.get(&path).send().await.expect(StatusCode::OK)["counts"].clone();
+    assert_eq!(counts().await["available"], 10);
+    let ann = world.guest().await;
+    let holds = format!("/showtimes/{showtime}/holds");
+    let body = json!({"seats": ["Stalls-A-1"]});
+
+    // The feed lags behind the reply.
+    world.cluster.silence(1);
+    let hold = world.post(&holds).token(&ann).key("1").json(body).send().await.expect(StatusCode::CREATED);
+    let speak = async {
+        tokio::time::sleep(Duration::from_millis(50)).await;
+        world.cluster.silence(0);
+    };
+    let (seen, ()) = tokio::join!(counts(), speak);
+    assert_eq!((&seen["available"], &seen["held"]), (&json!(9), &json!(1)));
+    let path = format!("/holds/{}", hold["holdId"].as_str().unwrap());
+    for (key, body, held) in [
+        ("more", json!({"add": {"seats": ["Stalls-A-2", "Stalls-A-3"]}}), 3),
+        ("fewer", json!({"remove": {"seats": ["Stalls-A-2", "Stalls-A-3"]}}), 1),
+    ] {
+        world.cluster.silence(1);
+        world.call("PATCH", &path).token(&ann).key(key).json(body).send().await.expect(StatusCode::OK);
+        let speak = async {
+            tokio::time::sleep(Duration::from_millis(50)).await;
+            world.cluster.silence(0);
+        };
+        assert_eq!(tokio::join!(counts(), speak).0["held"], held);
+    }
+    let order = json!({"holdId": hold["holdId"], "email": "ann@example.org"});
+    let order = world.post("/orders").token(&ann).key("2").json(order).send().await.expect(StatusCode::CREATED);
+    world.cluster.silence(1);
+    let pay = json!({"method": {"type": "card", "token": "tok_ok"}});
+    let payments = format!("/orders/{}/payments", order["orderId"].as_str().unwrap());
+    world.post(&payments).token(&ann).key("3").json(pay).send().await.expect(StatusCode::OK);
+    let speak = async {
+        tokio::time::sleep(Duration::from_millis(50)).await;
+        world.cluster.silence(0);
+    };
+    let (seen, ()) = tokio::join!(counts(), speak);
+    assert_eq!((&seen["available"], &seen["sold"]), (&json!(9), &json!(1)));
+
+    // The feed delivers nothing more: the request does not wait long, and the gateway switches to another replica.
+    world.cluster.silence(1);
+    let body = json!({"seats": ["Stalls-A-2"]});
+    world.post(&holds).token(&ann).key("4").json(body).send().await.expect(StatusCode::CREATED);
+    let before = tokio::time::Instant::now();
+    assert_eq!(counts().await["held"], 0);
+    assert!(before.elapsed() < Duration::from_millis(300));
+    assert_eq!(world.cluster.watches.load(std::sync::atomic::Ordering::SeqCst), 1);
+    while counts().await["held"] != 1 {
+        tokio::time::sleep(Duration::from_millis(100)).await;
+        assert!(before.elapsed() < Duration::from_secs(5), "nobody noticed the missing events");
+    }
+    assert_eq!(world.cluster.watches.load(std::sync::atomic::Ordering::SeqCst), 2);
+}
+
+/// Random holds, orders, payments, late payments and expiries: the cached seats always equal those of the group.
+#[tokio::test(start_paused = true)]
+async fn the_mirror_shows_what_there_is() {
+    let (mut forgotten, mut changed) = (0, 0);
+    for seed in 1..=8 {
+        let run = mirror_run(seed).await;
+        (forgotten, changed) = (forgotten + run.0, changed + run.1);
+    }
+    assert!(forgotten > 10 && changed > 100, "{changed} changes were seen, {forgotten} requests came too late");
+}
+
+/// How often changes were asked for too late, and how many were seen in time.
+async fn mirror_run(seed: u64) -> (u32, usize) {
+    let world = World::with(GatewayConfig { changes_max: 4, ..support::config() });
+    let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "maxSeatsPerBuyer": 100});
+    let showtime = world.showtime(sale).await;
+    let path = format!("/showtimes/{showtime}/seats");
+    let mut known = world.get(&path).send().await.expect(StatusCode::OK);
+    let ann = world.guest().await;
+    let mut random = seed;
+    let mut draw = |below: u64| {
+        random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        (random >> 33) % below
+    };
+    let (mut holds, mut orders) = (Vec::<String>::new(), Vec::<String>::new());
+    let organizer = world.organizer().await;
+    let (mut forgotten, mut changed) = (0, 0);
+    for step in 0..200 {
+        let key = format!("{step}");
+        let post = |path: String, body: Value| world.post(&path).token(&ann).key(&key).json(body).send();
+        match draw(10) {
+            9 if !holds.is_empty() => {
+                let hold = &holds[draw(holds.len() as u64) as usize];
+                let add = json!({"best": {"quantity": 1 + draw(2)}});
+                let remove = json!({"seats": [format!("Stalls-A-{}", 1 + draw(3))]});
+                let body = [json!({"add": add}), json!({"add": add, "remove": remove}), json!({"remove": remove})];
+                let body = body[draw(3) as usize].clone();
+                world.call("PATCH", &format!("/holds/{hold}")).token(&ann).key(&key).json(body).send().await;
+            }
+            0 | 1 => {
+                let body = match draw(3) {
+                    0 => json!({"area": "Standing", "quantity": 1 + draw(2)}),
+                    1 => json!({"best": {"quantity": 1 + draw(3)}}),
+                    _ => json!({"seats": [format!("Stalls-A-{}", 1 + draw(3)), format!("Circle-A-{}", 1 + draw(4))]}),
+                };
+                let answer = post(format!("/showtimes/{showtime}/holds"), body).await;
+                if answer.status == StatusCode::CREATED {
+                    holds.push(answer.json()["holdId"].as_str().unwrap().to_owned());
+                }
+            }
+            2 | 3 if !holds.is_empty() => {
+                let hold = holds.swap_remove(draw(holds.len() as u64) as usize);
+                let answer = post("/orders".to_owned(), json!({"holdId": hold, "email": "ann@example.org"})).await;
+                if answer.status == StatusCode::CREATED {
+                    orders.push(answer.json()["orderId"].as_str().unwrap().to_owned());
+                }
+            }
+            4 if !holds.is_empty() => {
+                let hold = holds.swap_remove(draw(holds.len() as u64) as usize);
+                world.call("DELETE", &format!("/holds/{hold}")).token(&ann).send().await;
+            }
+            5 if !orders.is_empty() => {
+                let order = &orders[draw(orders.len() as u64) as usize];
+                let body = json!({"method": {"type": "card", "token": "tok_ok"}});
+                post(format!("/orders/{order}/payments"), body).await;
+            }
+            6 if !orders.is_empty() => {
+                // Whatever happened to the order, it is paid late, or its buyer cancels it.
+                let order = orders[draw(orders.len() as u64) as usize].clone();
+                if draw(2) == 0 {
+                    post(format!("/orders/{order}/cancel"), json!({})).await;
+                } else {
+                    world.pay_late(&order, step).await;
+                }
+            }
+            7 if !orders.is_empty() => {
+                let order = &orders[draw(orders.len() as u64) as usize];
+                let path = format!("/orders/{order}/refunds");
+                world.post(&path).token(&organizer).json(json!({"reason": "rain"})).send().await;
+            }
+            8 => world.pass(Duration::from_secs(draw(200))).await,
+            _ => {}
+        }
+        if draw(4) > 0 {
+            continue;
+        }
+        world.pass(Duration::from_millis(200)).await;
+        let now = world.get(&format!("{path}?since={}", known["sequence"])).send().await.expect(StatusCode::OK);
+        if now["since"].is_null() {
+            forgotten += 1;
+            known["states"] = now["states"].clone();
+        } else {
+            changed += now["states"].as_object().unwrap().len();
+        }
+        for (seat, state) in now["states"].as_object().unwrap() {
+            known["states"][seat] = state.clone();
+        }
+        known["sequence"] = now["sequence"].clone();
+        let truth = world.seats_in_truth(&showtime);
+        let all = world.get(&path).send().await.expect(StatusCode::OK);
+        for shown in [&known, &all] {
+            assert_eq!(shown["states"], truth["states"], "seed {seed}, step {step}");
+        }
+        for shown in [&now, &all] {
+            assert_eq!(shown["areas"], truth["areas"], "seed {seed}, step {step}");
+            assert_eq!(shown["counts"], truth["counts"], "seed {seed}, step {step}");
+        }
+    }
+    world.cluster.audit();
+    (forgotten, changed)
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_best_seats_are_those_asked_for() {
+    let world = World::new();
+    let mut venue = support::venue();
+    let seats = &mut venue["plan"]["zones"][0]["rows"][1]["seats"];
+    seats[1]["x-vestibule"] = json!({"companion": true});
+    seats[2]["x-vestibule"] = json!({"wheelchair": true});
+    let passthrough = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "maxSeatsPerHold": 4, "maxSeatsPerBuyer": 20});
+    let showtime = world.showtime_in(venue, passthrough).await;
+    let ann = world.guest().await;
+    let mut turn = 0;
+    let mut hold = async |best: Value| {
+        turn += 1;
+        let call = world.post(&format!("/showtimes/{showtime}/holds")).token(&ann).key(&turn.to_string());
+        let answer = call.json(json!({"best": best})).send().await;
+        if answer.status != StatusCode::CREATED {
+            return format!("{best} => {} {}", answer.status.as_u16(), answer.code());
+        }
+        let held = answer.json();
+        let ids: Vec<&str> =
+            held["seats"].as_array().unwrap().iter().map(|seat| seat["id"].as_str().unwrap()).collect();
+        format!("{best} => {}", ids.join(" "))
+    };
+    let lines = [
+        hold(json!({"quantity": 2, "section": "Circle", "together": true})).await,
+        // Wheelchair spaces and companion seats are only given to those who ask for them.
+        hold(json!({"quantity": 2, "section": "Stalls", "category": "Stalls"})).await,
+        hold(json!({"quantity": 1, "companion": true})).await,
+        hold(json!({"quantity": 2, "companion": true})).await,
+        hold(json!({"quantity": 1, "accessible": true})).await,
+        hold(json!({"quantity": 1, "section": "Gods"})).await,
+    ];
+    expect![[r#"
+        {"quantity":2,"section":"Circle","together":true} => Circle-A-1 Circle-A-2
+        {"category":"Stalls","quantity":2,"section":"Stalls"} => Stalls-A-2 Stalls-A-3
+        {"companion":true,"quantity":1} => 422 out_of_bounds
+        {"companion":true,"quantity":2} => Stalls-B-2 Stalls-B-3
+        {"accessible":true,"quantity":1} => 409 no_seats_fit
+        {"quantity":1,"section":"Gods"} => 422 out_of_bounds"#]]
+    .assert_eq(&lines.join("\n"));
+}

@@ -1,0 +1,140 @@
+//! Searches for events: from the gateway's own copy of the catalogue, and never for more than anybody types.
+
+use crate::support;
+use crate::support::World;
+use http::StatusCode;
+use serde_json::{Value, json};
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+
+async fn announce(world: &World, title: &str) -> String {
+    let token = world.organizer().await;
+    let event = world.post("/events").token(&token).json(json!({"title": title, "city": "Linz"})).send().await;
+    event.expect(StatusCode::CREATED)["eventId"].as_str().unwrap().to_owned()
+}
+
+async fn titles(world: &World, search: &str) -> Vec<String> {
+    let found = world.get(&format!("/events{search}")).send().await.expect(StatusCode::OK);
+    found["items"].as_array().unwrap().iter().map(|event| event["title"].as_str().unwrap().to_owned()).collect()
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_search_for_more_than_anybody_types_is_refused_and_says_why() {
+    let world = World::new();
+    announce(&world, "Aida").await;
+    let long = "e+".repeat(20_000) + "zzz";
+    for (field, text, why) in [
+        ("q", long.clone(), "q has 40003 characters, and a search takes 200 at most"),
+        ("q", "e+".repeat(21), "q has 21 words, and a search takes 20 at most"),
+        ("city", long.clone(), "city has 40003 characters, and a search takes 200 at most"),
+        ("category", long, "category has 40003 characters, and a search takes 200 at most"),
+    ] {
+        let refused = world.get(&format!("/events?{field}={text}")).send().await;
+        let refused = refused.expect_problem(400, "malformed_request");
+        assert_eq!((&refused["field"], &refused["detail"]), (&json!(field), &json!(why)));
+        let page = world.get(&format!("/?{field}={text}")).header("accept", "text/html").send().await;
+        assert_eq!(page.status, StatusCode::BAD_REQUEST);
+    }
+    let most = "a+".repeat(19) + "aid%C3%A0";
+    assert_eq!(titles(&world, &format!("?q={most}")).await, ["Aida"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn searches_do_not_reach_the_directory() {
+    let world = World::new();
+    for title in ["Aida", "Tosca", "Norma"] {
+        announce(&world, title).await;
+    }
+    assert_eq!(titles(&world, "?q=linz").await, ["Aida", "Tosca", "Norma"]);
+    let before = world.cluster.queries.load(Ordering::SeqCst);
+    for (search, found) in [("", 3), ("?q=os", 1), ("?city=LINZ&q=a", 3), ("?limit=2", 2), ("?q=faust", 0)] {
+        for _ in 0..50 {
+            assert_eq!(titles(&world, search).await.len(), found, "{search}");
+        }
+    }
+    assert_eq!(world.cluster.queries.load(Ordering::SeqCst), before);
+}
+
+#[tokio::test(start_paused = true)]
+async fn changes_are_found() {
+    let world = World::new();
+    let other = world.another_gateway();
+    let aida = announce(&world, "Aida").await;
+    assert_eq!(titles(&other, "").await, ["Aida"]);
+
+    // At once where the change was made, and a little later elsewhere.
+    let token = world.organizer().await;
+    let path = format!("/events/{aida}");
+    let patch = json!({"title": "Aïda"});
+    world.call("PATCH", &path).token(&token).json(patch).send().await.expect(StatusCode::OK);
+    announce(&world, "Tosca").await;
+    assert_eq!(titles(&world, "").await, ["Aïda", "Tosca"]);
+    world.pass(Duration::from_millis(300)).await;
+    assert_eq!(titles(&other, "").await, ["Aïda", "Tosca"]);
+    assert_eq!(titles(&other, "?q=aida").await, ["Aïda"]);
+    world.call("DELETE", &path).token(&token).send().await;
+    assert_eq!(titles(&world, "").await, ["Tosca"]);
+
+    // A day without a showtime has no events.
+    assert_eq!(titles(&world, "?from=2026-12-24").await, Vec::<String>::new());
+    world.showtime(json!({"method": "passthrough"})).await;
+    assert_eq!(titles(&world, "?from=2026-12-24&to=2026-12-24").await, ["Hamlet"]);
+    assert_eq!(titles(&world, "?from=2026-12-25").await, Vec::<String>::new());
+}
+
+#[tokio::test(start_paused = true)]
+async fn without_the_directory_the_old_copy_is_shown_with_its_age() {
+    let world = World::new();
+    announce(&world, "Aida").await;
+    let fresh = world.get("/events").send().await;
+    assert_eq!(fresh.headers.get("age"), None);
+
+    world.cluster.down.store(true, Ordering::SeqCst);
+    world.pass(Duration::from_secs(60)).await;
+    let old = world.get("/events?q=aida").send().await;
+    assert_eq!(old.headers["age"], "60");
+    assert_eq!(old.expect(StatusCode::OK)["items"][0]["title"], Value::from("Aida"));
+
+    // A gateway that has no copy yet says that it cannot know.
+    let cold = world.another_gateway().get("/events").send().await;
+    assert_eq!(cold.status, StatusCode::SERVICE_UNAVAILABLE);
+}
+
+#[tokio::test(start_paused = true)]
+async fn shows_are_found_by_the_day_and_name_of_their_venue_and_the_next_comes_first() {
+    let world = World::new();
+    world.cluster.raise();
+    let token = world.organizer().await;
+    let post = async |path: &str, body| world.post(path).token(&token).json(body).send().await;
+    let mut house = support::venue();
+    (house["name"], house["timeZone"]) = ("Kölner Hall".into(), "America/New_York".into());
+    let house = post("/venues", house).await.expect(StatusCode::CREATED);
+    for (title, starts_at) in
+        [("Over", "2026-11-20T12:00:00Z"), ("Gala", "2027-01-01T01:00:00Z"), ("Soon", "2026-12-01T01:00:00Z")]
+    {
+        let event = post("/events", json!({"title": title})).await.expect(StatusCode::CREATED);
+        let prices = json!({"Stalls": support::eur(1), "Circle": support::eur(1)});
+        let mut show =
+            json!({"eventId": event["eventId"], "venueId": house["venueId"], "startsAt": starts_at, "prices": prices});
+        post("/showtimes", show.clone()).await.expect(StatusCode::CREATED);
+        show["sale"] = json!({"waitlist": true});
+        post("/showtimes", show).await.expect_problem(422, "out_of_bounds");
+    }
+    post("/events", json!(["A list", "is no event"])).await.expect_problem(400, "malformed_request");
+    world.jump(std::time::Duration::from_secs(86_400));
+
+    // One event a page, so that the order holds across pages.
+    let titles = async |query: &str| {
+        let (mut titles, mut cursor) = (Vec::new(), String::new());
+        loop {
+            let page = world.get(&format!("/events?limit=1&{query}{cursor}")).send().await.expect(StatusCode::OK);
+            titles.extend(page["items"][0]["title"].as_str().map(str::to_owned));
+            let Some(next) = page["nextCursor"].as_str() else { return titles.join(" ") };
+            cursor = format!("&cursor={next}");
+        }
+    };
+    assert_eq!(titles("from=2026-12-31&to=2026-12-31").await, "Gala");
+    assert_eq!(titles("from=2027-01-01").await, "");
+    assert_eq!(titles("q=koelner+gala").await, "Gala");
+    assert_eq!(titles("order=next").await, "Soon Gala Over");
+}

@@ -1,0 +1,154 @@
+//! How much one address may ask, and when those come again who are turned away.
+
+use crate::support;
+use crate::support::World;
+use crate::support::browser::{Browser, ORIGIN};
+use http::StatusCode;
+use serde_json::json;
+use std::collections::BTreeMap;
+use std::time::Duration;
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+use tokio::net::{TcpListener, TcpStream};
+use vestibule_gateway::{GatewayConfig, HeavyWork, serve};
+
+const SCHOOL: &str = "203.0.113.9";
+const OTHERS: &str = "198.51.100.4";
+
+async fn metrics(world: &World) -> String {
+    String::from_utf8(world.get("/metrics").from(SCHOOL).send().await.body.to_vec()).unwrap()
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_address_that_asks_too_much_is_refused_and_the_others_are_not() {
+    let world = World::new().limited(60, &[]);
+    let showtime = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
+    let status = format!("/showtimes/{showtime}/queue");
+    let seen = world.get(&status).from(SCHOOL).send().await;
+    assert_eq!(
+        (seen.header("ratelimit-policy"), seen.header("ratelimit")),
+        (r#""address";q=60;w=60"#, r#""address";a=59"#)
+    );
+    // A new guest counts as ten.
+    for left in ["49", "39", "29", "19", "9"] {
+        let guest = world.post("/auth/guest").from(SCHOOL).send().await;
+        assert_eq!(
+            (guest.status, guest.header("ratelimit")),
+            (StatusCode::CREATED, &*format!(r#""address";a={left}"#))
+        );
+    }
+    let refused = world.post("/auth/guest").from(SCHOOL).send().await;
+    assert_eq!(refused.header("ratelimit"), r#""address";a=9"#);
+    assert_eq!(refused.header("ratelimit-policy"), r#""address";q=60;w=60"#);
+    let after: u64 = refused.header("retry-after").parse().unwrap();
+    refused.expect_problem(429, "too_many_requests");
+    // Reading goes on for a while, and what keeps a page and a gateway alive always does.
+    world.get(&status).from(SCHOOL).send().await.expect(StatusCode::OK);
+    for _ in 0..100 {
+        assert_eq!(world.get("/health/live").from(SCHOOL).send().await.status, StatusCode::OK);
+    }
+    assert!(metrics(&world).await.contains("requests_limited_total 1\n"));
+    world.post("/auth/guest").from(OTHERS).send().await.expect(StatusCode::CREATED);
+
+    // People get a page that says when it tries again.
+    for _ in 0..8 {
+        world.get(&status).from(SCHOOL).send().await.expect(StatusCode::OK);
+    }
+    let page = world.plain("GET", "/").header("accept", "text/html").from(SCHOOL).send().await;
+    assert_eq!((page.status.as_u16(), page.header("content-type")), (429, "text/html; charset=utf-8"));
+    assert!(!page.header("retry-after").is_empty() && String::from_utf8_lossy(&page.body).contains("data-left"));
+
+    // Whoever obeys is served.
+    tokio::time::advance(Duration::from_secs(after.max(10))).await;
+    world.post("/auth/guest").from(SCHOOL).send().await.expect(StatusCode::CREATED);
+}
+
+#[tokio::test(start_paused = true)]
+async fn behind_a_proxy_that_was_named_each_has_a_limit_and_behind_others_all_have_one() {
+    let world = World::new().limited(20, &["10.0.0.0/8", "::1"]);
+    let ask = async |peer: &str, header: &str, name: &str| {
+        world.post("/auth/guest").header(header, name).from(peer).send().await.status.as_u16()
+    };
+    // Whichever of them the visitor comes through.
+    let mut asked = Vec::new();
+    for proxy in ["10.0.0.1", "10.0.0.2", "::1"] {
+        asked.push(ask(proxy, "x-forwarded-for", "1.2.3.4, 203.0.113.7").await);
+    }
+    assert_eq!(asked, [201, 201, 429]);
+    assert_eq!(ask("10.0.0.1", "x-forwarded-for", "203.0.113.7, 203.0.113.8").await, 201);
+    assert_eq!(ask("10.0.0.1", "forwarded", "for=203.0.113.77;proto=https").await, 201);
+    // A health check of the proxy itself, or a proxy that says nothing: nobody can be told apart.
+    for _ in 0..10 {
+        world.post("/auth/guest").from("10.0.0.1").send().await.expect(StatusCode::CREATED);
+    }
+    // Anybody can claim to be somebody else.
+    let claims = [ask(OTHERS, "x-forwarded-for", "1.1.1.1").await, ask(OTHERS, "x-forwarded-for", "1.1.1.2").await];
+    assert_eq!((claims, ask(OTHERS, "x-forwarded-for", "1.1.1.3").await), ([201, 201], 429));
+}
+
+#[tokio::test]
+async fn there_is_no_limit_until_proxies_are_named() {
+    let world = World::new();
+    for _ in 0..100 {
+        let guest = world.post("/auth/guest").from(SCHOOL).send().await;
+        assert!(guest.status == StatusCode::CREATED && guest.header("ratelimit").is_empty());
+    }
+    let refused = world.gateway.clone().with_address_limit(60, &["10.0.0.0/8", "my-proxy"]).err().unwrap();
+    assert!(refused.code == "invalid_proxy" && refused.detail.contains("my-proxy"), "{refused}");
+}
+
+#[tokio::test]
+async fn the_address_is_that_of_the_connection() {
+    let world = World::new().limited(20, &[]);
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let address = listener.local_addr().unwrap();
+    let serving = tokio::spawn(serve(listener, world.gateway.clone(), std::future::pending()));
+    let mut answers = Vec::new();
+    for _ in 0..3 {
+        let mut stream = TcpStream::connect(address).await.unwrap();
+        let head = "POST /api/v1/auth/guest HTTP/1.1\r\nhost: x\r\nconnection: close\r\ncontent-length: 0\r\n\r\n";
+        stream.write_all(head.as_bytes()).await.unwrap();
+        let mut answer = String::new();
+        stream.read_to_string(&mut answer).await.unwrap();
+        answers.push(answer[9..12].to_owned());
+    }
+    assert_eq!(answers, ["201", "201", "429"]);
+    serving.abort();
+}
+
+/// Without the change every answer said "after a second".
+#[tokio::test(start_paused = true)]
+async fn a_crowd_that_a_gateway_turns_away_comes_back_bit_by_bit() {
+    let world = World::with(GatewayConfig { requests_max: 0, ..support::config() });
+    let mut by_second = BTreeMap::<String, u32>::new();
+    for _ in 0..5_000 {
+        let refused = world.get("/health/live").send().await;
+        assert_eq!(refused.status, StatusCode::SERVICE_UNAVAILABLE);
+        *by_second.entry(refused.header("retry-after").to_owned()).or_default() += 1;
+    }
+    assert!(by_second.len() == 3 && by_second.values().all(|&count| count <= 2_000), "{by_second:?}");
+    tokio::time::advance(Duration::from_secs(5)).await;
+    assert_eq!(world.get("/health/live").send().await.header("retry-after"), "1");
+}
+
+/// Those who came to the same sale a year ago come to the next one at the same moment, with cookies of the same age.
+#[tokio::test]
+async fn cookies_of_a_crowd_are_not_all_renewed_at_once() {
+    let world = World::with(GatewayConfig { heavy_work: HeavyWork::Pool(1), ..support::config() }).found_at(ORIGIN);
+    let showtime = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
+    let mut ann = Browser::new(&world);
+    ann.open(&format!("/showtimes/{showtime}")).await;
+    ann.submit(&format!("/showtimes/{showtime}/join"), &[]).await;
+    let cookie = format!("__Host-session={}", ann.cookies["__Host-session"]);
+    let day = Duration::from_secs(24 * 60 * 60);
+    let renewed = async |count: usize| {
+        let ask = || world.plain("GET", "/").header("accept", "text/html").header("cookie", &cookie).send();
+        let answers = futures::future::join_all((0..count).map(|_| ask())).await;
+        answers.iter().filter(|answer| answer.header("set-cookie").starts_with("__Host-session=")).count()
+    };
+    world.jump(day * 201);
+    assert_eq!(renewed(1).await, 1);
+    assert!((1..40).contains(&renewed(40).await));
+    // Nobody loses a place for that.
+    world.jump(day * 160);
+    assert_eq!(renewed(40).await, 40);
+}

@@ -1,0 +1,29 @@
+//! The gateway through its router, over the real state machines. One program, since each takes long to build.
+
+#![allow(clippy::unwrap_used, reason = "a test that cannot go on fails")]
+
+mod support;
+
+mod box_office;
+mod buyers;
+mod catalogue;
+mod colleagues;
+mod compact;
+mod console;
+mod drafts;
+mod draws;
+mod figures;
+mod house;
+mod kept;
+mod limits;
+mod live;
+mod money;
+mod openapi;
+mod operators;
+mod organisers;
+mod pages;
+mod presence;
+mod reach;
+mod serve;
+mod tokens;
+mod venue_files;

@@ -1,0 +1,282 @@
+//! Refunds, and payments whose outcome was not recorded.
+use crate::support;
+use crate::support::{World, eur};
+use futures::future::BoxFuture;
+use http::StatusCode;
+use parking_lot::Mutex;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::time::Duration;
+use vestibule_engine::{PaymentId, PaymentOutcome};
+use vestibule_gateway::{Charge, ChargeError, PaymentProvider, Refund, RefundError};
+
+/// A payment provider that records all money. It may be slow, and may not answer.
+#[derive(Default)]
+struct Bank {
+    charged: Mutex<BTreeMap<PaymentId, i64>>,
+    returned: Mutex<BTreeMap<PaymentId, i64>>,
+    /// The number of requests for refunds.
+    asked: AtomicU64,
+    seconds: AtomicU64,
+    is_silent: AtomicBool,
+    /// The next refund fails.
+    declines: AtomicBool,
+    gives_nothing_back: bool,
+}
+
+impl Bank {
+    fn kept(&self) -> i64 {
+        self.charged.lock().values().sum::<i64>() - self.returned.lock().values().sum::<i64>()
+    }
+}
+
+impl PaymentProvider for Bank {
+    fn charge<'a>(&'a self, charge: Charge<'a>) -> BoxFuture<'a, Result<PaymentOutcome, ChargeError>> {
+        Box::pin(async move {
+            tokio::time::sleep(Duration::from_secs(self.seconds.load(Ordering::SeqCst))).await;
+            self.charged.lock().insert(charge.payment, charge.amount.amount);
+            if self.is_silent.load(Ordering::SeqCst) {
+                Err(ChargeError::NoAnswer)
+            } else {
+                Ok(PaymentOutcome::Succeeded)
+            }
+        })
+    }
+
+    fn status(&self, payment: PaymentId) -> BoxFuture<'_, Result<Option<PaymentOutcome>, ChargeError>> {
+        let is_known = self.charged.lock().contains_key(&payment);
+        Box::pin(async move { Ok(is_known.then_some(PaymentOutcome::Succeeded)) })
+    }
+
+    fn refund<'a>(&'a self, refund: Refund<'a>) -> BoxFuture<'a, Result<PaymentOutcome, RefundError>> {
+        Box::pin(async move {
+            self.asked.fetch_add(1, Ordering::SeqCst);
+            if self.declines.swap(false, Ordering::SeqCst) {
+                return Ok(PaymentOutcome::Failed);
+            }
+            assert!(refund.payments.iter().all(|payment| self.charged.lock().contains_key(payment)));
+            assert!(!refund.payments.is_empty());
+            let before = self.returned.lock().insert(refund.refund, refund.amount.amount);
+            assert!(before.is_none_or(|before| before == refund.amount.amount), "one id, one amount");
+            if self.is_silent.load(Ordering::SeqCst) {
+                Err(RefundError::NoAnswer)
+            } else {
+                Ok(PaymentOutcome::Succeeded)
+            }
+        })
+    }
+
+    fn can_refund(&self) -> bool {
+        !self.gives_nothing_back
+    }
+}
+
+/// A venue on sale through a gateway with this bank, which settles payments.
+struct Till {
+    world: World,
+    showtime: String,
+    ann: String,
+    organizer: String,
+}
+
+impl Till {
+    async fn new(bank: &Arc<Bank>) -> Self {
+        let world = World::new();
+        world.cluster.name_history(1);
+        Self::of(world, bank).await
+    }
+
+    async fn of(world: World, bank: &Arc<Bank>) -> Self {
+        let world = world.another_gateway_through(bank.clone());
+        let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "paymentSeconds": 60});
+        let showtime = world.showtime(sale).await;
+        let (ann, organizer) = (world.guest().await, world.organizer().await);
+        let till = Self { world, showtime, ann, organizer };
+        till.look_after_money();
+        till
+    }
+
+    fn look_after_money(&self) {
+        let gateway = self.world.gateway.clone();
+        tokio::spawn(async move { gateway.look_after_money().await });
+    }
+
+    /// An unpaid order.
+    async fn order(&self, wish: Value) -> String {
+        let holds = format!("/showtimes/{}/holds", self.showtime);
+        let key = wish.to_string();
+        let hold = self.world.post(&holds).token(&self.ann).key(&key).json(wish).send().await;
+        let body = json!({"holdId": hold.expect(StatusCode::CREATED)["holdId"], "email": "ann@example.org"});
+        let order = self.world.post("/orders").token(&self.ann).key(&format!("{key} order")).json(body).send().await;
+        format!("/orders/{}", order.expect(StatusCode::CREATED)["orderId"].as_str().unwrap())
+    }
+
+    async fn pay(&self, order: &str) -> support::Answer {
+        let body = json!({"method": {"type": "card", "token": "tok_bank"}});
+        self.world.post(&format!("{order}/payments")).token(&self.ann).key(order).json(body).send().await
+    }
+
+    async fn bought(&self, wish: Value) -> String {
+        let order = self.order(wish).await;
+        self.pay(&order).await.expect(StatusCode::OK);
+        order
+    }
+
+    async fn refund(&self, order: &str, body: Value) -> support::Answer {
+        let key = body.to_string();
+        self.world.post(&format!("{order}/refunds")).token(&self.organizer).key(&key).json(body).send().await
+    }
+
+    async fn see(&self, order: &str) -> Value {
+        self.world.get(order).token(&self.ann).send().await.expect(StatusCode::OK)
+    }
+
+    /// Waits until the order fulfils a condition.
+    async fn until(&self, order: &str, is_so: impl Fn(&Value) -> bool) -> Value {
+        for _ in 0..200 {
+            let view = self.see(order).await;
+            if is_so(&view) {
+                return view;
+            }
+            self.world.pass(Duration::from_secs(1)).await;
+        }
+        panic!("it stays {}", self.see(order).await);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_refund_pays_the_buyer_once() {
+    let bank = Arc::new(Bank::default());
+    let till = Till::new(&bank).await;
+    // Another gateway settles the same payments, and the bank's first answers get lost.
+    let other = till.world.another_gateway_through(bank.clone()).gateway;
+    tokio::spawn(async move { other.look_after_money().await });
+    let order = till.bought(json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
+    bank.is_silent.store(true, Ordering::SeqCst);
+    let answer =
+        till.refund(&order, json!({"seats": ["Stalls-A-2"], "reason": "ill"})).await.expect(StatusCode::ACCEPTED);
+    assert_eq!((&answer["refundDue"], &answer["refunded"]), (&eur(5_000), &eur(0)), "the provider has not said so yet");
+    assert_eq!(answer["paidBackBy"], "provider");
+    while bank.asked.load(Ordering::SeqCst) < 3 {
+        till.world.pass(Duration::from_secs(1)).await;
+    }
+    assert_eq!(till.see(&order).await["refundDue"], eur(5_000));
+    bank.is_silent.store(false, Ordering::SeqCst);
+    let view = till.until(&order, |order| order["refunded"] == eur(5_000)).await;
+    assert_eq!((&view["refundDue"], &view["state"]), (&eur(0), &json!("completed")));
+    assert_eq!(bank.returned.lock().values().copied().collect::<Vec<_>>(), [5_000]);
+
+    // A refund that fails is retried under another id.
+    bank.declines.store(true, Ordering::SeqCst);
+    till.refund(&order, json!({"reason": "rain"})).await.expect(StatusCode::ACCEPTED);
+    till.until(&order, |order| order["state"] == "refunded").await;
+    assert_eq!(bank.kept(), 0);
+    till.world.cluster.audit();
+}
+
+#[tokio::test(start_paused = true)]
+async fn money_goes_back_with_the_seats_kept() {
+    let bank = Arc::new(Bank::default());
+    let till = Till::new(&bank).await;
+    let order = till.bought(json!({"area": "Standing", "quantity": 3})).await;
+    let passes = async || {
+        let path = format!("{order}/passes");
+        let passes = till.world.get(&path).token(&till.ann).send().await.expect(StatusCode::OK)["items"].clone();
+        passes.as_array().unwrap().iter().map(|pass| pass["state"].as_str().unwrap().to_owned()).collect::<Vec<_>>()
+    };
+    let total = till.see(&order).await["total"]["amount"].as_i64().unwrap();
+
+    // One of three standing places.
+    let one = json!({"places": {"area": "Standing", "quantity": 1}, "reason": "ill"});
+    till.refund(&order, one).await.expect(StatusCode::ACCEPTED);
+    till.until(&order, |order| order["refunded"] == eur(total / 3)).await;
+    assert_eq!(passes().await, ["valid", "valid", "void"]);
+
+    // An amount as compensation, and the price of a place that the buyer keeps.
+    till.refund(&order, json!({"amount": eur(100), "reason": "late"})).await.expect(StatusCode::ACCEPTED);
+    let kept = json!({"places": {"area": "Standing", "quantity": 1}, "keepSeats": true, "reason": "rain"});
+    till.refund(&order, kept).await.expect(StatusCode::ACCEPTED);
+    let view = till.until(&order, |order| order["refunded"] == eur(total * 2 / 3 + 100)).await;
+    assert_eq!((&view["state"], &view["areas"][0]["quantity"]), (&json!("completed"), &json!(2)));
+    assert_eq!(passes().await, ["valid", "valid", "void"]);
+
+    // Refunds never exceed what was paid.
+    let much = till.refund(&order, json!({"amount": eur(total / 3 - 99), "reason": "more"})).await;
+    assert_eq!(much.expect_problem(422, "more_than_due")["due"], total / 3 - 100);
+    let usd = json!({"amount": {"amount": 1, "currency": "USD"}, "reason": "?"});
+    till.refund(&order, usd).await.expect_problem(422, "out_of_bounds");
+    let both = json!({"amount": eur(1), "seats": ["Stalls-A-1"], "reason": "?"});
+    till.refund(&order, both).await.expect_problem(400, "malformed_request");
+    let unclear = json!({"amount": eur(1), "keepSeats": false, "reason": "?"});
+    assert_eq!(till.refund(&order, unclear).await.expect_problem(422, "out_of_bounds")["field"], "keepSeats");
+    till.refund(&order, json!({"reason": "the show is off"})).await.expect(StatusCode::ACCEPTED);
+    till.until(&order, |order| order["state"] == "refunded").await;
+    assert_eq!((bank.kept(), passes().await), (0, vec!["void".to_owned(); 3]));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_charge_that_nobody_told_of_is_found() {
+    let bank = Arc::new(Bank::default());
+    let till = Till::new(&bank).await;
+    let order = till.order(json!({"seats": ["Stalls-A-1"]})).await;
+    bank.is_silent.store(true, Ordering::SeqCst);
+    till.pay(&order).await.expect_problem(503, "outcome_unknown");
+    // The buyer never comes back.
+    till.until(&order, |order| order["state"] == "completed").await;
+    assert_eq!(bank.kept(), 5_000);
+}
+
+#[tokio::test(start_paused = true)]
+async fn who_pays_too_late_gets_the_money_back() {
+    let bank = Arc::new(Bank::default());
+    let till = Till::new(&bank).await;
+    let order = till.order(json!({"seats": ["Stalls-A-1"]})).await;
+    // The provider takes so long that the order expires and somebody else gets the seat, and then does not answer.
+    bank.seconds.store(20, Ordering::SeqCst);
+    bank.is_silent.store(true, Ordering::SeqCst);
+    till.world.pass(Duration::from_secs(50)).await;
+    let late = async {
+        till.world.pass(Duration::from_secs(11)).await;
+        assert_eq!(till.see(&order).await["state"], "expired");
+        let bob = till.world.guest().await;
+        let hold = till.world.post(&format!("/showtimes/{}/holds", till.showtime)).token(&bob).key("bob");
+        hold.json(json!({"seats": ["Stalls-A-1"]})).send().await.expect(StatusCode::CREATED);
+    };
+    let (paid, ()) = tokio::join!(till.pay(&order), late);
+    paid.expect_problem(503, "outcome_unknown");
+    assert_eq!(bank.kept(), 5_000);
+    bank.is_silent.store(false, Ordering::SeqCst);
+    till.until(&order, |order| order["state"] == "refunded").await;
+    assert_eq!(bank.kept(), 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_the_provider_does_not_give_back_stays_due() {
+    let bank = Arc::new(Bank { gives_nothing_back: true, ..Bank::default() });
+    let till = Till::new(&bank).await;
+    let order = till.bought(json!({"seats": ["Stalls-A-1"]})).await;
+    let answer = till.refund(&order, json!({"reason": "ill"})).await.expect(StatusCode::ACCEPTED);
+    assert_eq!(answer["paidBackBy"], "organizer");
+    let figures = async || String::from_utf8(till.world.get("/metrics").send().await.body.to_vec()).unwrap();
+    while !figures().await.contains("vestibule_gateway_refunds_due 1") {
+        till.world.pass(Duration::from_secs(1)).await;
+    }
+    assert_eq!((till.see(&order).await["state"].clone(), bank.asked.load(Ordering::SeqCst)), (json!("refundDue"), 0));
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_a_cluster_of_two_versions_owes_goes_back_once_it_is_upgraded() {
+    let bank = Arc::new(Bank::default());
+    let till = Till::of(World::new(), &bank).await;
+    let order = till.bought(json!({"seats": ["Stalls-A-1"]})).await;
+    till.refund(&order, json!({"reason": "ill"})).await.expect(StatusCode::ACCEPTED);
+    for _ in 0..10 {
+        till.world.pass(Duration::from_secs(1)).await;
+    }
+    assert_eq!(till.see(&order).await["state"], "refundDue");
+    till.world.cluster.name_history(1);
+    till.until(&order, |order| order["state"] == "refunded").await;
+    assert_eq!(bank.kept(), 0);
+}

@@ -1,0 +1,195 @@
+//! Operators manage the cluster: access rights, what the page says when something is wrong, and changes.
+
+use crate::support::World;
+use crate::support::browser::{Browser, ORIGIN};
+use http::StatusCode;
+use serde_json::{Value, json};
+use std::time::Duration;
+use tokio::time::Instant;
+use vestibule_gateway::{Who, rights};
+
+fn world(nodes: u64, may_change: bool) -> World {
+    let world = World::new().found_at(ORIGIN).with_nodes(nodes, may_change);
+    // Links for signing in need the newest level.
+    world.cluster.name_history(1);
+    world
+}
+
+/// A browser of an operator, who has signed in and is on the page of the cluster.
+async fn signed_in(world: &World) -> Browser<'_> {
+    let link = world.gateway.admin_sign_in_link(Duration::from_secs(60)).await.unwrap();
+    let path = link.strip_prefix(ORIGIN).unwrap().to_owned();
+    let mut browser = Browser::new(world);
+    browser.open(&path).await.expect(200, "sign_in");
+    browser.submit(&path, &[]).await.expect(200, "cluster");
+    assert_eq!(browser.path, "/cluster");
+    browser
+}
+
+async fn see(world: &World) -> Value {
+    let token = world.gateway.admin_token().await.unwrap();
+    world.get("/admin/cluster").token(&token).send().await.expect(StatusCode::OK)
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_those_who_run_the_cluster_touch_it() {
+    let world = world(4, true);
+    let (guest, organiser) = (world.guest().await, world.organizer().await);
+    let admin = world.gateway.admin_token().await.unwrap();
+    let mut seen = 0;
+    for right in rights().into_iter().filter(|right| right.who == Who::Admin) {
+        let path = right.path.replace("{id}", "2");
+        let name = format!("{} {}", right.method, right.path);
+        let ask = async |token: Option<&str>| {
+            let call = world.plain(right.method, &path);
+            let call = if let Some(token) = token { call.token(token) } else { call };
+            let call = match (right.method, right.path) {
+                ("POST", "/cluster") => {
+                    call.header("content-type", "application/x-www-form-urlencoded").body("key=1&rebalance=1")
+                }
+                ("POST", "/api/v1/admin/nodes") => call.json(json!({"id": 4, "address": "10.0.0.4:7101"})),
+                ("POST", "/api/v1/admin/groups/{id}/transfer") => call.json(json!({"to": 3})),
+                _ => call,
+            };
+            call.send().await
+        };
+        assert_eq!(ask(None).await.status, StatusCode::UNAUTHORIZED, "{name} without a token");
+        for other in [&guest, &organiser] {
+            let refused = ask(Some(other)).await;
+            assert_eq!((refused.status, refused.code().as_str()), (StatusCode::FORBIDDEN, "wrong_role"), "{name}");
+        }
+        let answer = ask(Some(&admin)).await;
+        assert!(answer.status.is_success() || answer.status == StatusCode::SEE_OTHER, "{name}: {}", answer.status);
+        seen += 1;
+    }
+    assert_eq!(seen, 9);
+    // The same in the browser: organisers are refused, and told which link is needed.
+    let link = world.gateway.sign_in_link("Opera", Duration::from_secs(60)).await.unwrap();
+    let path = link.strip_prefix(ORIGIN).unwrap().to_owned();
+    let mut opera = Browser::new(&world);
+    opera.open(&path).await;
+    opera.submit(&path, &[]).await.expect(200, "evenings");
+    assert!(opera.open("/cluster").await.expect(403, "no_sign_in").says("ctl sign-in --admin"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_silent_node_is_named_first_and_holds_up_nobody() {
+    let world = world(3, true);
+    let mut admin = signed_in(&world).await;
+    assert!(admin.page.says("All is well") && admin.page.says("Any one node may fail without loss."));
+    let body = see(&world).await;
+    assert_eq!((&body["troubles"], &body["groups"][1]["leader"]), (&json!([]), &json!(2)), "{body}");
+    assert_eq!(
+        (&body["groups"][1]["lag"], &body["nodes"][0]["diskFreeBytes"]),
+        (&json!(40), &json!(138_000_000_000_u64))
+    );
+
+    world.cluster.silent_nodes.lock().insert(2);
+    let says = "Node 2 cannot be reached; every group still has a majority";
+    for look in 0.. {
+        let begun = Instant::now();
+        admin.open("/cluster").await.expect(200, "cluster");
+        assert!(begun.elapsed() < Duration::from_millis(400), "{:?}", begun.elapsed());
+        if admin.page.says(says) {
+            break;
+        }
+        assert!(look < 3, "{}", admin.page.html);
+        tokio::time::sleep(Duration::from_secs(2)).await;
+    }
+    assert!(admin.page.says("If one more node fails, some groups may stand still."));
+    // Another node leads its groups now.
+    let body = see(&world).await;
+    assert_eq!(body["groups"][1]["leader"], 3, "{body}");
+    assert!(body["troubles"][0].as_str().unwrap().starts_with("node 2 at 10.0.0.2:7101 does not answer"), "{body}");
+    assert_eq!(body["nodes"][1], json!({"id": 2, "address": "10.0.0.2:7101", "state": "active"}));
+}
+
+#[tokio::test(start_paused = true)]
+async fn without_a_majority_nobody_leads() {
+    let world = world(3, true);
+    let mut admin = signed_in(&world).await;
+    world.cluster.silent_nodes.lock().extend([2, 3]);
+    // The gateway has cached the token keys. The directory does not answer either.
+    let token = world.gateway.admin_token().await.unwrap();
+    world.cluster.down.store(true, std::sync::atomic::Ordering::SeqCst);
+    tokio::time::sleep(Duration::from_secs(10)).await;
+    let body = world.get("/admin/cluster").token(&token).send().await.expect(StatusCode::OK);
+    assert_eq!(body["groups"].as_array().unwrap().len(), 3, "{body}");
+    assert!(body["groups"].as_array().unwrap().iter().all(|group| group["leader"].is_null()), "{body}");
+    admin.open("/cluster").await.expect(200, "cluster");
+    assert!(
+        admin.page.says("Nodes 2 and 3 cannot be reached; 3 groups have no majority and stand still"),
+        "{}",
+        admin.page.html
+    );
+    assert!(!admin.page.says(">leads<"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_node_is_drained_and_taken_back() {
+    let world = world(4, true);
+    let mut admin = signed_in(&world).await;
+    admin.submit("/cluster", &[("drain", "4")]).await.expect(200, "cluster");
+    assert!(admin.page.says("Node 4 gives its groups away.") && admin.page.says("Drained"), "{}", admin.page.html);
+    assert_eq!(see(&world).await["nodes"][3]["state"], "draining");
+    admin.submit("/cluster", &[("activate", "4"), ("undo", "1")]).await.expect(200, "cluster");
+    assert!(!admin.page.says("class=\"toast\""));
+    assert_eq!(see(&world).await["nodes"][3]["state"], "active");
+
+    // Removing a node needs confirmation, since it cannot be undone.
+    admin.open("/cluster?remove=4").await.expect(200, "cluster");
+    assert!(admin.page.says("Remove node 4 for good?"));
+    assert_eq!(see(&world).await["nodes"][3]["state"], "active");
+    admin.submit("/cluster", &[("remove", "4")]).await.expect(200, "cluster");
+    assert_eq!(see(&world).await["nodes"][3]["state"], "leaving");
+
+    // Three nodes are left, and each group has three replicas.
+    admin.submit("/cluster", &[("drain", "3")]).await.expect(409, "cluster");
+    assert!(admin.page.says("Without node 3, only 2 active nodes are left"), "{}", admin.page.html);
+    assert_eq!(see(&world).await["nodes"][2]["state"], "active");
+    admin.submit("/cluster", &[("drain", "3"), ("force", "true")]).await.expect(200, "cluster");
+    assert_eq!(see(&world).await["nodes"][2]["state"], "draining");
+    admin.submit("/cluster", &[("drain", "77")]).await.expect(404, "cluster");
+    assert!(admin.page.says("there is no node 77"), "{}", admin.page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_cannot_be_done_is_refused_with_its_reason() {
+    let world = world(3, true);
+    let token = world.gateway.admin_token().await.unwrap();
+    let ask = async |method, path: &str, body: Value| {
+        let call = world.call(method, path).token(&token);
+        let answer = if body.is_null() { call } else { call.json(body) }.send().await;
+        (answer.status.as_u16(), answer.code(), answer.json())
+    };
+    for (method, path, body, status, code, member) in [
+        ("POST", "/admin/nodes/3/drain", Value::Null, 409, "too_few_nodes", ("left", json!(2))),
+        ("DELETE", "/admin/nodes/9", Value::Null, 404, "no_such_node", ("", Value::Null)),
+        ("DELETE", "/admin/nodes/x", Value::Null, 404, "no_such_node", ("", Value::Null)),
+        ("POST", "/admin/nodes/3/drain?force=maybe", Value::Null, 400, "malformed_request", ("field", json!("force"))),
+        ("POST", "/admin/nodes", json!({"id": 0, "address": "a:1"}), 422, "out_of_bounds", ("field", json!("id"))),
+        ("POST", "/admin/nodes", json!({"id": 5, "address": "a"}), 422, "out_of_bounds", ("field", json!("address"))),
+        ("POST", "/admin/nodes", json!({"id": 5}), 400, "malformed_request", ("", Value::Null)),
+        ("POST", "/admin/groups/x/transfer", json!({"to": 1}), 404, "no_such_group", ("", Value::Null)),
+        ("POST", "/admin/groups/g1/transfer", json!({"to": 9}), 409, "not_done", ("", Value::Null)),
+    ] {
+        let (found, name, answer) = ask(method, path, body).await;
+        assert_eq!((found, name.as_str()), (status, code), "{method} {path}: {answer}");
+        assert!(member.0.is_empty() || answer[member.0] == member.1, "{method} {path}: {answer}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_gateway_that_may_only_look_names_the_command() {
+    let world = world(4, false);
+    let mut admin = signed_in(&world).await;
+    assert!(admin.page.says("vestibule ctl drain 3") && !admin.page.says("name=\"drain\""), "{}", admin.page.html);
+    assert_eq!(see(&world).await["mayChange"], false);
+    let token = world.gateway.admin_token().await.unwrap();
+    let refused = world.post("/admin/nodes/4/drain").token(&token).send().await;
+    assert_eq!((refused.status, refused.code().as_str()), (StatusCode::FORBIDDEN, "only_operators"));
+    assert_eq!(refused.json()["command"], "vestibule ctl drain 4");
+    admin.submit("/cluster", &[("drain", "4")]).await.expect(403, "cluster");
+    assert!(admin.page.says("vestibule ctl drain 4"));
+    assert_eq!(see(&world).await["nodes"][3]["state"], "active");
+}

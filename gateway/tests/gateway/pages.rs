@@ -1,0 +1,880 @@
+//! The pages in a browser without scripts: from the list of events to the tickets, by links and forms alone.
+
+use crate::support;
+use crate::support::browser::{Browser, ORIGIN, Page};
+use crate::support::{Fault, World};
+use futures::future::BoxFuture;
+use http::StatusCode;
+use parking_lot::Mutex;
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU32, Ordering};
+use std::time::Duration;
+use vestibule_engine::{PaymentId, PaymentOutcome};
+use vestibule_gateway::{Charge, ChargeError, Gateway, PaymentProvider};
+
+fn world() -> World {
+    let world = World::new().found_at(ORIGIN);
+    // On the newest level, people who have left can join again.
+    world.cluster.name_history(1);
+    world
+}
+
+/// An open line that admits one buyer at a time.
+fn slow_line() -> Value {
+    json!({"opensAt": "2026-11-20T09:00:00Z", "admission": {"maxActive": 1, "ratePerMinute": 60}})
+}
+
+/// A sale without a line.
+fn no_line() -> Value {
+    json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})
+}
+
+/// A browser whose visitor was called and admitted.
+async fn inside<'a>(world: &'a World, showtime: &str) -> Browser<'a> {
+    let path = format!("/showtimes/{showtime}");
+    let mut browser = Browser::new(world);
+    browser.open(&path).await.expect(200, "outside");
+    browser.submit(&format!("{path}/join"), &[]).await.expect(200, "called");
+    browser.submit(&format!("{path}/claim"), &[]).await.expect(200, "seats");
+    browser
+}
+
+/// The same with two held seats, on the checkout page.
+async fn at_checkout<'a>(world: &'a World, showtime: &str) -> (Browser<'a>, String) {
+    let mut browser = inside(world, showtime).await;
+    let path = format!("/showtimes/{showtime}");
+    browser.submit(&format!("{path}/hold"), &[("quantity", "2")]).await.expect(200, "seats");
+    browser.open(&format!("{path}?pay=1")).await.expect(200, "checkout");
+    let hold = browser.page.hold();
+    (browser, hold)
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_whole_way_by_forms() {
+    let world = world();
+    let showtime = world.showtime(slow_line()).await;
+    let path = format!("/showtimes/{showtime}");
+    let mut ann = Browser::new(&world);
+    assert!(ann.open("/").await.expect(200, "home").says("Hamlet"));
+    let event = ann.page.link("/events/event_");
+    assert!(ann.open(&event).await.expect(200, "event").says(&path));
+    ann.open(&path).await.expect(200, "outside");
+    // Opening pages does not make anybody a guest.
+    assert!(ann.cookies.is_empty());
+    ann.submit(&format!("{path}/join"), &[]).await.expect(200, "called");
+
+    let mut bob = Browser::new(&world);
+    bob.open(&path).await.expect(200, "outside");
+    bob.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting");
+
+    ann.submit(&format!("{path}/claim"), &[]).await.expect(200, "seats");
+    ann.submit(&format!("{path}/hold"), &[("quantity", "2"), ("section", "Stalls")]).await.expect(200, "seats");
+    assert!(
+        ann.page.says("data-seat=\"Stalls-A-2\"") && ann.page.says("data-seat=\"Stalls-A-3\""),
+        "{}",
+        ann.page.html
+    );
+    ann.open(&format!("{path}?pay=1")).await.expect(200, "checkout");
+    let order = format!("/holds/{}/order", ann.page.hold());
+    ann.submit(&order, &[("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")])
+        .await
+        .expect(200, "paid");
+    assert!(ann.path.starts_with("/orders/order_"), "{}", ann.path);
+    let order = ann.path.clone();
+    assert!(ann.open("/tickets").await.expect(200, "other").says(&order));
+
+    // Her turn is over, and his has come.
+    world.pass(Duration::from_secs(2)).await;
+    bob.open(&path).await.expect(200, "called");
+    assert!(!bob.open("/tickets").await.expect(200, "other").says("/orders/"));
+    assert_eq!(bob.open(&order).await.status, 404);
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_our_own_pages_send_forms() {
+    let world = world();
+    let showtime = world.showtime(no_line()).await;
+    let path = format!("/showtimes/{showtime}");
+    let mut ann = Browser::new(&world);
+    ann.open(&path).await.expect(200, "seats");
+    ann.submit(&format!("{path}/hold"), &[("quantity", "1")]).await.expect(200, "seats");
+    let cookies: Vec<String> = ann.cookies.iter().map(|(name, value)| format!("{name}={value}")).collect();
+    let cookies = cookies.join("; ");
+
+    let release = format!("/holds/{}/release", ann.page.hold());
+    let body = ann.fill(&release, &[]);
+    let form = "application/x-www-form-urlencoded";
+    for (name, value) in [
+        ("x-nothing", "at all"),
+        ("origin", "https://evil.example"),
+        ("origin", "null"),
+        ("sec-fetch-site", "cross-site"),
+        ("referer", ORIGIN),
+    ] {
+        let call = world.plain("POST", &release).header("cookie", &cookies).header("content-type", form);
+        let answer = call.header(name, value).header("accept", "text/html").body(body.clone()).send().await;
+        assert_eq!(answer.status, StatusCode::FORBIDDEN, "{name}: {value}");
+        assert_eq!(answer.header("content-type"), "text/html; charset=utf-8");
+        // The browser does not get somebody else's cookie either.
+        assert!(!answer.headers.contains_key("set-cookie"));
+
+        // The same cookie with JSON calls.
+        let call = world.post(&format!("{path}/holds")).header("cookie", &cookies).header(name, value).key("k");
+        call.json(json!({"best": {"quantity": 1}})).send().await.expect_problem(403, "foreign_origin");
+        // Reading is allowed: other sites cannot see the response.
+        let call = world.get(&release.replace("/release", "")).header("cookie", &cookies).header(name, value);
+        call.send().await.expect(StatusCode::OK);
+    }
+    let call = world.post(&format!("{path}/holds")).header("cookie", &cookies).header("sec-fetch-site", "same-origin");
+    let hold = call.key("k").json(json!({"best": {"quantity": 1}})).send().await.expect(StatusCode::CREATED);
+    assert_eq!(hold["seats"].as_array().unwrap().len(), 1);
+    // A bearer token takes precedence over cookies.
+    let guest = world.guest().await;
+    let call = world.get(&format!("/holds/{}", hold["holdId"].as_str().unwrap())).header("cookie", &cookies);
+    call.token(&guest).send().await.expect_problem(404, "no_such_hold");
+}
+
+#[tokio::test(start_paused = true)]
+async fn nobody_touches_what_others_hold() {
+    let world = world();
+    let showtime = world.showtime(no_line()).await;
+    let path = format!("/showtimes/{showtime}");
+    let mut ann = Browser::new(&world);
+    ann.open(&path).await;
+    ann.submit(&format!("{path}/hold"), &[("quantity", "2")]).await.expect(200, "seats");
+    let hold = ann.page.hold();
+    let mut bob = Browser::new(&world);
+    bob.open(&path).await;
+    bob.submit(&format!("{path}/hold"), &[("quantity", "1")]).await.expect(200, "seats");
+    let before = world.seats_in_truth(&showtime);
+    for what in ["extend", "release", "order"] {
+        let body = "key=k&name=Ann&email=bob%40example.org&card=tok_ok".to_owned();
+        let answer = bob.send("POST", &format!("/holds/{hold}/{what}"), body).await;
+        assert_eq!(answer.status, 404, "{what}: {}", answer.html);
+        assert!(!answer.says("ann@"));
+    }
+    assert_eq!(world.seats_in_truth(&showtime), before);
+    // A visitor without anything finds nothing either.
+    let mut eve = Browser::new(&world);
+    assert_eq!(eve.send("POST", &format!("/holds/{hold}/release"), "key=k".to_owned()).await.status, 404);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_double_click_is_one_request() {
+    let world = world();
+    let showtime = world.showtime(slow_line()).await;
+    let path = format!("/showtimes/{showtime}");
+    let queue = async || world.get(&format!("{path}/queue")).send().await.expect(StatusCode::OK);
+
+    // This is true even for the first form, whose response makes the guest.
+    let mut ann = Browser::new(&world);
+    ann.open(&path).await;
+    let body = ann.fill(&format!("{path}/join"), &[]);
+    let first = ann.ask("POST", &format!("{path}/join"), body.clone()).await;
+    let cookies = std::mem::take(&mut ann.cookies);
+    let second = ann.ask("POST", &format!("{path}/join"), body).await;
+    assert_eq!((first.status, second.status), (303, 303));
+    assert_eq!(cookies.len(), ann.cookies.len());
+    world.pass(Duration::from_secs(1)).await;
+    assert_eq!(queue().await["joined"], 1);
+
+    ann.open(&path).await.expect(200, "called");
+    ann.submit(&format!("{path}/claim"), &[]).await.expect(200, "seats");
+    let hold = ann.fill(&format!("{path}/hold"), &[("quantity", "2")]);
+    for _ in 0..2 {
+        assert_eq!(ann.ask("POST", &format!("{path}/hold"), hold.clone()).await.status, 303);
+    }
+    world.pass(Duration::from_secs(1)).await;
+    let held = |seats: Value| seats["counts"]["held"].as_u64();
+    assert_eq!(held(world.seats_in_truth(&showtime)), Some(2));
+    // Another choice on a page from the browser's history is another request.
+    assert_eq!(ann.ask("POST", &format!("{path}/hold"), format!("{hold}&section=Stalls")).await.status, 303);
+    assert_eq!(held(world.seats_in_truth(&showtime)), Some(4));
+
+    ann.open(&format!("{path}?pay=1")).await.expect(200, "checkout");
+    let order = format!("/holds/{}/order", ann.page.hold());
+    let pay = ann.fill(&order, &[("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")]);
+    let first = ann.ask("POST", &order, pay.clone()).await;
+    let second = ann.ask("POST", &order, pay).await;
+    assert_eq!((first.status, second.status), (303, 303));
+    assert_eq!(first.headers["location"], second.headers["location"]);
+    let order = first.headers["location"].to_str().unwrap().to_owned();
+    let cookies: Vec<String> = ann.cookies.iter().map(|(name, value)| format!("{name}={value}")).collect();
+    let order = world.get(&order).header("cookie", &cookies.join("; ")).send().await.expect(StatusCode::OK);
+    assert_eq!(order["payments"].as_array().unwrap().len(), 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_second_tab_shows_what_the_first_one_bought() {
+    let world = world();
+    let showtime = world.showtime(slow_line()).await;
+    let (mut ann, hold) = at_checkout(&world, &showtime).await;
+    let order = format!("/holds/{hold}/order");
+    let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
+    // Another page has another key.
+    let second = ann.fill(&order, &typed).replace("key=", "key=1");
+    ann.submit(&order, &typed).await.expect(200, "paid");
+    let bought = ann.path.clone();
+    ann.send("POST", &order, second).await.expect(200, "paid");
+    assert_eq!(ann.path, bought);
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_is_wrong_stands_beside_what_was_typed() {
+    let world = world();
+    let showtime = world.showtime(no_line()).await;
+    let path = format!("/showtimes/{showtime}");
+    let mut ann = Browser::new(&world);
+    ann.open(&path).await;
+    for (typed, status) in [
+        (&[("quantity", "0")][..], 422),
+        (&[("quantity", "many")], 422),
+        (&[("quantity", "7")], 422),
+        (&[("quantity", "1"), ("section", "Attic")], 422),
+        (&[("seats", "Attic-A-1")], 422),
+        (&[("area", "Attic"), ("quantity", "1")], 422),
+    ] {
+        let answer = ann.submit(&format!("{path}/hold"), typed).await;
+        assert_eq!((answer.status, answer.stand()), (status, "seats"), "{typed:?}: {}", answer.html);
+    }
+    ann.submit(&format!("{path}/hold"), &[("seats", "Stalls-A-1"), ("seats", "Stalls-A-2")]).await.expect(200, "seats");
+    let mut bob = Browser::new(&world);
+    bob.open(&path).await;
+    let answer = bob.submit(&format!("{path}/hold"), &[("seats", "Stalls-A-2"), ("seats", "Stalls-A-3")]).await;
+    assert!(answer.expect(409, "seats").says("Stalls-A-2"));
+
+    ann.open(&format!("{path}?pay=1")).await.expect(200, "checkout");
+    let order = format!("/holds/{}/order", ann.page.hold());
+    for (email, card) in [("", "tok_ok"), ("ann at example", "tok_ok"), ("a\"><b>@x", ""), ("ann@example.org", "")] {
+        let answer = ann.submit(&order, &[("name", "Ann Byrne"), ("email", email), ("card", card)]).await;
+        answer.expect(422, "checkout");
+        assert!(!answer.says("<b>@x"), "{}", answer.html);
+        assert!(email.contains('"') || answer.says(email), "{}", answer.html);
+    }
+    // All empty fields are reported at once.
+    ann.submit(&order, &[("card", "tok_ok")]).await.expect(422, "checkout");
+    assert!(ann.page.says("Your name is missing") && ann.page.says("Your e-mail is missing"), "{}", ann.page.html);
+    let long = "ü".repeat(101);
+    ann.submit(&order, &[("name", &long), ("email", "a@example.org"), ("card", "tok_ok")])
+        .await
+        .expect(422, "checkout");
+    assert!(ann.page.says("The name is too long"), "{}", ann.page.html);
+    // The order is placed, but the card does not exist.
+    ann.submit(&order, &[("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_false")])
+        .await
+        .expect(422, "to_pay");
+    let pay = ann.page.link("/orders/order_");
+    ann.submit(&pay, &[("card", "tok_ok")]).await.expect(200, "paid");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_declined_card_costs_neither_money_nor_seats() {
+    let world = world();
+    let showtime = world.showtime(slow_line()).await;
+    let (mut ann, hold) = at_checkout(&world, &showtime).await;
+    let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_declined")];
+    ann.submit(&format!("/holds/{hold}/order"), &typed).await.expect(200, "to_pay");
+    assert!(ann.page.says("role=\"alert\""), "{}", ann.page.html);
+    assert_eq!(world.seats_in_truth(&showtime)["counts"]["held"], 2);
+    // Whichever page she opens, she gets to the unpaid order.
+    ann.open(&format!("/showtimes/{showtime}")).await.expect(200, "to_pay");
+    let order = ann.path.clone();
+    ann.submit(&format!("{order}/pay"), &[("card", "tok_ok")]).await.expect(200, "paid");
+    assert_eq!(world.seats_in_truth(&showtime)["counts"]["sold"], 2);
+    // A paid order cannot be paid again.
+    let answer = ann.send("POST", &format!("{order}/pay"), "key=other&card=tok_ok".to_owned()).await;
+    answer.expect(409, "paid");
+}
+
+#[tokio::test(start_paused = true)]
+async fn problems_are_pages_for_people_and_json_for_programs() {
+    let world = world();
+    let showtime = world.showtime(slow_line()).await;
+    let html = "text/html,application/xhtml+xml;q=0.9,*/*;q=0.8";
+    for (method, path, status) in [
+        ("GET", "/nothing", 404),
+        ("GET", "/events/event_0000000000000", 404),
+        ("GET", "/showtimes/hamlet", 404),
+        ("GET", "/orders/order_1", 404),
+        ("DELETE", "/tickets", 405),
+        ("GET", "/place/nobodys", 404),
+    ] {
+        let answer = world.plain(method, path).header("accept", html).header("origin", ORIGIN).send().await;
+        assert_eq!(
+            (answer.status.as_u16(), answer.header("content-type")),
+            (status, "text/html; charset=utf-8"),
+            "{path}"
+        );
+        assert!(!answer.header("content-security-policy").is_empty() && !answer.header("x-request-id").is_empty());
+        assert!(answer.header("strict-transport-security").contains("max-age="));
+        let answer = world.plain(method, path).header("origin", ORIGIN).send().await;
+        assert_eq!(
+            (answer.status.as_u16(), answer.header("content-type")),
+            (status, "application/problem+json"),
+            "{path}"
+        );
+    }
+    for path in ["/api/v1/nothing", "/api", "/health/nothing", "/metrics/nothing", "/.well-known/nothing"] {
+        let answer = world.plain("GET", path).header("accept", html).send().await;
+        assert_eq!(answer.header("content-type"), "application/problem+json", "{path}");
+    }
+
+    let (mut ann, hold) = at_checkout(&world, &showtime).await;
+    world.pass(Duration::from_secs(400)).await;
+    let typed = "key=k&name=Ann&email=ann%40example.org&card=tok_ok".to_owned();
+    assert_eq!(ann.send("POST", &format!("/holds/{hold}/order"), typed).await.status, 410);
+}
+
+#[tokio::test(start_paused = true)]
+async fn text_of_organisers_stays_text() {
+    let world = world();
+    let showtime = world.showtime(slow_line()).await;
+    let organiser = world.organizer().await;
+    let text = "</title><script>alert(1)</script>\" onload=\"x";
+    let info = world.get(&format!("/showtimes/{showtime}")).send().await.expect(StatusCode::OK);
+    let event = info["eventId"].as_str().unwrap();
+    let patch = json!({"title": text, "description": text, "category": text, "city": text, "performers": [text]});
+    world.call("PATCH", &format!("/events/{event}")).token(&organiser).json(patch).send().await.expect(StatusCode::OK);
+    let message = world.post(&format!("/showtimes/{showtime}/queue/message")).token(&organiser);
+    message.json(json!({"text": text})).send().await.expect(StatusCode::OK);
+    world.pass(Duration::from_secs(20)).await;
+
+    let path = format!("/showtimes/{showtime}");
+    let mut ann = Browser::new(&world);
+    for page in ["/".to_owned(), format!("/events/{event}"), path.clone(), format!("/?q={}", "%3Cscript%3Ealert(1)")] {
+        let page = ann.open(&page).await;
+        assert_eq!(page.status, 200);
+        assert!(!page.says("<script>alert") && !page.says("\" onload"), "{}", page.html);
+    }
+    ann.open(&path).await;
+    assert!(ann.submit(&format!("{path}/join"), &[]).await.expect(200, "called").says("alert(1)"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_place_comes_to_another_device() {
+    let world = world();
+    let (here, there) = (world.showtime(slow_line()).await, world.showtime(no_line()).await);
+    let path = format!("/showtimes/{here}");
+    inside(&world, &here).await;
+    let mut phone = Browser::new(&world);
+    phone.open(&path).await;
+    phone.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting");
+    phone.open(&format!("/showtimes/{there}")).await;
+    phone.submit(&format!("/showtimes/{there}/hold"), &[("quantity", "1")]).await.expect(200, "seats");
+    phone.open(&path).await.expect(200, "waiting");
+    let link = phone.page.link(&format!("{ORIGIN}/place/"));
+    let link = link.strip_prefix(ORIGIN).unwrap();
+
+    // Opening the link changes nothing; the button does.
+    let mut desk = Browser::new(&world);
+    desk.open(link).await.expect(200, "place");
+    assert!(desk.cookies.is_empty());
+    desk.open(&path).await.expect(200, "outside");
+    desk.open(link).await;
+    desk.submit(link, &[]).await.expect(200, "waiting");
+    let picture = world.plain("GET", &format!("{link}/code.svg")).send().await;
+    assert_eq!((picture.status.as_u16(), picture.header("content-type")), (200, "image/svg+xml"));
+
+    // It opens this place, and nothing else of its owner.
+    assert!(!desk.open("/tickets").await.expect(200, "other").says(&there));
+    desk.open(&format!("/showtimes/{there}")).await.expect(200, "seats");
+    assert!(!desk.page.says("/holds/"), "{}", desk.page.html);
+
+    // The link from the JSON API, and who may ask for one.
+    let line = world.showtime(slow_line()).await;
+    let (access, ticket, admission) = world.admitted(&line).await;
+    let call = format!("/showtimes/{line}/queue/entries/{ticket}/link");
+    let link = world.post(&call).token(&access).send().await.expect(StatusCode::OK);
+    assert!(link["url"].as_str().unwrap().starts_with(&format!("{ORIGIN}/place/")));
+    assert_eq!(link["expiresAt"], "2026-12-25T18:30:00Z");
+    world.post(&call).token(&admission).send().await.expect_problem(403, "wrong_token");
+    world.post(&call).token(&world.guest().await).send().await.expect_problem(404, "no_such_ticket");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_wait_outlives_its_cookie() {
+    let world = world();
+    let showtime = world
+        .showtime(json!({"prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2027-12-01T09:00:00Z", "closesAt": null}))
+        .await;
+    let path = format!("/showtimes/{showtime}");
+    let mut ann = Browser::new(&world);
+    ann.open(&path).await.expect(200, "outside");
+    ann.submit(&format!("{path}/join"), &[]).await.expect(200, "before");
+    let cookie = ann.cookies["__Host-session"].clone();
+    let day = Duration::from_secs(24 * 60 * 60);
+    world.pass(day * 199).await;
+    ann.open(&path).await.expect(200, "before");
+    assert_eq!(ann.cookies["__Host-session"], cookie);
+    // After half of its lifetime there is a new cookie for the same guest.
+    world.pass(day * 2).await;
+    ann.open(&path).await.expect(200, "before");
+    assert_ne!(ann.cookies["__Host-session"], cookie);
+    world.pass(day * 200).await;
+    assert_eq!(world.get(&format!("{path}/queue")).send().await.json()["joined"], 1);
+    assert!(ann.open(&path).await.stand() != "outside", "{}", ann.page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn waiting_costs_the_cluster_nothing() {
+    let world = world();
+    let showtime = world.showtime(slow_line()).await;
+    inside(&world, &showtime).await;
+    let path = format!("/showtimes/{showtime}");
+    let mut browsers = Vec::new();
+    for _ in 0..10 {
+        let mut browser = Browser::new(&world);
+        browser.open(&path).await;
+        browser.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting");
+        browsers.push(browser);
+    }
+    // The public status is refreshed from time to time, however many pages are opened.
+    let before = world.cluster.queries.load(Ordering::SeqCst);
+    for _ in 0..10 {
+        for browser in &mut browsers {
+            browser.open(&path).await.expect(200, "waiting");
+        }
+    }
+    let asked = world.cluster.queries.load(Ordering::SeqCst) - before;
+    assert!(asked <= 1, "100 looks asked {asked} times");
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_one_gateway_did_the_next_one_shows() {
+    let world = world();
+    let other = world.another_gateway().found_at(ORIGIN);
+    let showtime = world.showtime(slow_line()).await;
+    inside(&world, &showtime).await;
+    let path = format!("/showtimes/{showtime}");
+    let mut ann = Browser::new(&world);
+    ann.open(&path).await.expect(200, "outside");
+    let mut there = ann.at(&other);
+    there.open(&path).await.expect(200, "outside");
+    ann.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting");
+    // Requests wait for replicas that lag.
+    world.cluster.behind.store(true, Ordering::SeqCst);
+    ann.at(&other).open(&path).await.expect(200, "waiting");
+}
+
+#[tokio::test(start_paused = true)]
+async fn pages_wait_for_a_new_leader_and_then_say_so() {
+    let world = world();
+    let showtime = world.showtime(slow_line()).await;
+    let path = format!("/showtimes/{showtime}");
+    inside(&world, &showtime).await;
+    let mut ann = Browser::new(&world);
+    ann.open(&path).await;
+    for fault in [Fault::NoLeader, Fault::LostAnswer, Fault::LostCommand] {
+        *world.cluster.fault.lock() = Some((0, fault));
+        ann.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting");
+        *world.cluster.fault.lock() = Some((0, fault));
+        ann.submit(&format!("{path}/leave"), &[]).await.expect(200, "outside");
+    }
+    ann.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting");
+
+    // If the cluster does not answer, the page shows the last known place, and when it will reload.
+    world.cluster.down.store(true, Ordering::SeqCst);
+    world.pass(Duration::from_secs(30)).await;
+    let page = ann.open(&path).await.expect(503, "lost").clone();
+    assert!(page.headers.contains_key("retry-after"));
+    world.cluster.down.store(false, Ordering::SeqCst);
+    ann.open(&path).await.expect(200, "waiting");
+    // There is a page even if nothing was ever cached.
+    let cold = world.another_gateway().found_at(ORIGIN);
+    world.cluster.down.store(true, Ordering::SeqCst);
+    let answer = cold.plain("GET", &path).header("accept", "text/html").send().await;
+    assert_eq!((answer.status.as_u16(), answer.header("content-type")), (503, "text/html; charset=utf-8"));
+    assert!(!answer.header("retry-after").is_empty());
+}
+
+/// Takes the money, but answers only after this many requests.
+struct Slow {
+    silent: AtomicU32,
+    charged: Mutex<BTreeSet<PaymentId>>,
+}
+
+impl PaymentProvider for Slow {
+    fn charge<'a>(&'a self, charge: Charge<'a>) -> BoxFuture<'a, Result<PaymentOutcome, ChargeError>> {
+        self.charged.lock().insert(charge.payment);
+        let is_silent =
+            self.silent.fetch_update(Ordering::SeqCst, Ordering::SeqCst, |left| left.checked_sub(1)).is_ok();
+        Box::pin(async move { if is_silent { Err(ChargeError::NoAnswer) } else { Ok(PaymentOutcome::Succeeded) } })
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn nobody_pays_twice_because_the_bank_is_silent() {
+    let world = world();
+    let showtime = world.showtime(slow_line()).await;
+    let bank = Arc::new(Slow { silent: AtomicU32::new(u32::MAX), charged: Mutex::default() });
+    let (cluster, clock, ids) = (world.cluster.clone(), world.clock.clone(), world.ids.clone());
+    let gateway = Gateway::with_payments(support::config(), cluster, clock, ids, bank.clone());
+    let world = World { router: gateway.router(), gateway, ..world }.found_at(ORIGIN);
+    let (mut ann, hold) = at_checkout(&world, &showtime).await;
+    let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_bank")];
+    let page = ann.submit(&format!("/holds/{hold}/order"), &typed).await;
+    page.expect(503, "other");
+    let order = page.link("/orders/order_");
+    // No page lets her pay again.
+    for path in [order.clone(), format!("/showtimes/{showtime}")] {
+        let page = ann.open(&path).await.expect(200, "other");
+        assert!(!page.says("/pay\""), "{}", page.html);
+    }
+    ann.send("POST", &format!("{order}/pay"), "key=other&card=tok_bank".to_owned()).await.expect(200, "other");
+    assert_eq!(bank.charged.lock().len(), 1);
+    // Nor can another tab that was opened before.
+    let mut other = Browser::new(&world);
+    other.cookies = ann.cookies.clone();
+    other.cookies.retain(|name, _| !name.contains("unsure"));
+    let page = other.send("POST", &format!("{order}/pay"), "key=more&card=tok_bank".to_owned()).await;
+    assert!(page.expect(409, "to_pay").says("This order is being paid already."), "{}", page.html);
+    assert_eq!(bank.charged.lock().len(), 1);
+
+    // When the provider answers again, the order completes by itself.
+    bank.silent.store(0, Ordering::SeqCst);
+    for _ in 0..2 {
+        world.pass(Duration::from_secs(60)).await;
+    }
+    ann.open(&order).await.expect(200, "paid");
+    assert_eq!(world.seats_in_truth(&showtime)["counts"]["sold"], 2);
+    assert_eq!(bank.charged.lock().len(), 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn nobody_is_asked_for_a_card_for_nothing() {
+    let world = world();
+    let prices = json!({"Stalls": support::eur(0), "Circle": support::eur(0)});
+    let showtime = world.priced_showtime(support::venue(), slow_line(), prices).await;
+    let (mut ann, hold) = at_checkout(&world, &showtime).await;
+    assert!(ann.page.says("Get the tickets") && !ann.page.says("type=\"radio\""), "{}", ann.page.html);
+    ann.submit(&format!("/holds/{hold}/order"), &[("name", "Ann Byrne"), ("email", "ann@example.org")])
+        .await
+        .expect(200, "paid");
+}
+
+#[tokio::test(start_paused = true)]
+async fn pages_speak_the_language_that_was_chosen() {
+    let world = world();
+    let mut ann = Browser::new(&world);
+    assert!(ann.open("/").await.says("lang=\"en\""));
+    assert!(ann.open("/?lang=de").await.says("lang=\"de\""));
+    assert!(ann.open("/").await.says("lang=\"de\""));
+    assert!(ann.open("/nothing").await.says("lang=\"de\""));
+    let answer = world.plain("GET", "/").header("accept-language", "de-AT, en;q=0.5").send().await;
+    assert!(String::from_utf8_lossy(&answer.body).contains("lang=\"de\""));
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_address_of_a_form_leads_to_its_page() {
+    let world = world();
+    let showtime = world.showtime(slow_line()).await;
+    let path = format!("/showtimes/{showtime}");
+    let (mut ann, hold) = at_checkout(&world, &showtime).await;
+    for form in ["join", "claim", "leave", "hold"] {
+        ann.open(&format!("{path}/{form}")).await.expect(200, "seats");
+    }
+    for form in ["extend", "release", "order"] {
+        ann.open(&format!("/holds/{hold}/{form}")).await.expect(200, "seats");
+    }
+    assert!(ann.page.says(&hold), "reading released nothing");
+    ann.open(&format!("{path}?pay=1")).await.expect(200, "checkout");
+    let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_declined")];
+    ann.submit(&format!("/holds/{hold}/order"), &typed).await.expect(200, "to_pay");
+    let order = ann.path.clone();
+    for form in ["pay", "cancel"] {
+        ann.open(&format!("{order}/{form}")).await.expect(200, "to_pay");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_is_no_form_of_ours_is_refused() {
+    let world = world();
+    let showtime = world.showtime(no_line()).await;
+    let path = format!("/showtimes/{showtime}/hold");
+    let many = format!("key=k{}", "&seats=A".repeat(2_000));
+    let long = format!("key=k&seats={}", "A".repeat(300_000));
+    for (kind, body, status) in [
+        ("application/json", "{}", 415),
+        ("application/x-www-form-urlencoded", "quantity=1", 400),
+        ("application/x-www-form-urlencoded", &many, 400),
+        ("application/x-www-form-urlencoded", &long, 413),
+    ] {
+        let call = world.plain("POST", &path).header("accept", "text/html").header("origin", ORIGIN);
+        let answer = call.header("content-type", kind).body(body.to_owned()).send().await;
+        assert_eq!((answer.status.as_u16(), answer.header("content-type")), (status, "text/html; charset=utf-8"));
+    }
+    assert_eq!(world.seats_in_truth(&showtime)["counts"]["held"], 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_hold_that_ended_is_told_at_the_checkout() {
+    let world = world();
+    let showtime = world.showtime(slow_line()).await;
+    let (mut ann, _) = at_checkout(&world, &showtime).await;
+    world.pass(Duration::from_secs(301)).await;
+    let pay = format!("/showtimes/{showtime}?pay=1");
+    assert!(ann.open(&pay).await.expect(200, "seats").says("role=\"alert\""));
+    // A visitor who has paid does not get this message.
+    ann.submit(&format!("/showtimes/{showtime}/hold"), &[("quantity", "1")]).await.expect(200, "seats");
+    ann.open(&pay).await.expect(200, "checkout");
+    let order = format!("/holds/{}/order", ann.page.hold());
+    ann.submit(&order, &[("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")])
+        .await
+        .expect(200, "paid");
+    assert!(!ann.open(&pay).await.says("role=\"alert\""));
+}
+
+#[tokio::test(start_paused = true)]
+async fn pages_stand_still_for_who_wants_it() {
+    let world = world();
+    let showtime = world.showtime(slow_line()).await;
+    inside(&world, &showtime).await;
+    let path = format!("/showtimes/{showtime}");
+    let mut ann = Browser::new(&world);
+    ann.open(&path).await;
+    assert!(ann.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting").says("http-equiv=\"refresh\""));
+    assert!(!ann.open(&format!("{path}?still=1")).await.expect(200, "waiting").says("http-equiv=\"refresh\""));
+}
+
+#[tokio::test(start_paused = true)]
+async fn files_are_kept_for_ever_under_their_hash() {
+    let world = world();
+    let home = Browser::new(&world).open("/").await.clone();
+    let style = home.link("/assets/");
+    let hash = style.split('/').nth(2).unwrap();
+    for (path, gzip, cache) in [
+        (style.clone(), "", "public, max-age=31536000, immutable"),
+        (style.clone(), "gzip", "public, max-age=31536000, immutable"),
+        (style.replace(hash, "another"), "gzip", "no-cache"),
+    ] {
+        let answer = world.plain("GET", &path).header("accept-encoding", gzip).send().await;
+        assert_eq!((answer.header("content-type"), answer.header("cache-control")), ("text/css; charset=utf-8", cache));
+        assert_eq!(answer.header("content-encoding"), gzip);
+        assert_eq!(answer.body.len() < 12_000, gzip == "gzip");
+    }
+    for path in ["Cargo.toml", "../Cargo.toml", "js", ""] {
+        let answer = world.plain("GET", &format!("/assets/{hash}/{path}")).send().await;
+        assert_eq!(answer.status, StatusCode::NOT_FOUND, "{path}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_the_long_page_without_secrets_is_compressed() {
+    let world = world();
+    let (seats, line) = (world.showtime(no_line()).await, world.showtime(slow_line()).await);
+    for (showtime, encoding) in [(seats, "gzip"), (line, "")] {
+        let call = world.plain("GET", &format!("/showtimes/{showtime}")).header("accept-encoding", "gzip, br");
+        let answer = call.send().await;
+        assert_eq!((answer.status.as_u16(), answer.header("content-encoding")), (200, encoding));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_hold_is_changed_without_losing_the_rest() {
+    let world = world();
+    let showtime = world.showtime(slow_line()).await;
+    let path = format!("/showtimes/{showtime}");
+    let mut ann = inside(&world, &showtime).await;
+    ann.submit(&format!("{path}/hold"), &[("seats", "Stalls-A-1"), ("seats", "Stalls-A-2")]).await.expect(200, "seats");
+    let change = format!("/holds/{}/change", ann.page.hold());
+    let held = |page: &Page| {
+        let lines = page.html.split("<li data-seat=\"").skip(1);
+        lines.map(|line| line.split('"').next().unwrap().to_owned()).collect::<Vec<_>>().join(" ")
+    };
+    assert_eq!(held(&ann.page), "Stalls-A-1 Stalls-A-2");
+    // A seat from the list, the best one in the circle, and removing one.
+    for (typed, now) in [
+        (&[("add", "Stalls-A-3")][..], "Stalls-A-1 Stalls-A-2 Stalls-A-3"),
+        (&[("remove", "Stalls-A-1")], "Stalls-A-2 Stalls-A-3"),
+    ] {
+        let twice = ann.fill(&change, typed);
+        for _ in 0..2 {
+            assert_eq!(ann.ask("POST", &change, twice.clone()).await.status, 303, "{typed:?}");
+        }
+        assert_eq!(held(ann.open(&path).await), now);
+    }
+    // Requests that fail change nothing.
+    for (typed, status) in [
+        (&[("add", "Attic-A-1")][..], 422),
+        (&[("remove", "Circle-A-1")], 422),
+        (&[("quantity", "0")], 422),
+        (&[("quantity", "6")], 422),
+    ] {
+        let page = ann.submit(&change, typed).await;
+        assert_eq!((page.status, held(page).as_str()), (status, "Stalls-A-2 Stalls-A-3"), "{typed:?}");
+        assert!(page.says("role=\"alert\""));
+        ann.open(&path).await;
+    }
+    ann.submit(&change, &[("quantity", "1"), ("section", "Circle")]).await.expect(200, "seats");
+    assert_eq!(held(&ann.page).split(' ').count(), 3);
+    // Removing the last seats releases the hold, however often the button is pressed.
+    let last = held(&ann.page);
+    let typed: Vec<(&str, &str)> = last.split(' ').map(|seat| ("remove", seat)).collect();
+    let twice = ann.fill(&change, &typed);
+    for _ in 0..2 {
+        assert_eq!(ann.ask("POST", &change, twice.clone()).await.status, 303);
+    }
+    assert!(ann.open(&path).await.expect(200, "seats").says("role=\"status\""));
+    assert_eq!(world.seats_in_truth(&showtime)["counts"]["held"], 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn standing_places_are_given_back_one_by_one() {
+    let world = world();
+    let showtime = world.showtime(slow_line()).await;
+    let path = format!("/showtimes/{showtime}");
+    let mut ann = inside(&world, &showtime).await;
+    ann.submit(&format!("{path}/hold"), &[("area", "Standing"), ("quantity", "3")]).await.expect(200, "seats");
+    let change = format!("/holds/{}/change", ann.page.hold());
+    for left in [2, 1] {
+        ann.submit(&change, &[("remove-place", "Standing")]).await.expect(200, "seats");
+        assert!(ann.page.says(&format!("data-quantity=\"{left}\"")), "{}", ann.page.html);
+    }
+    let page = ann.submit(&change, &[("remove-place", "Attic")]).await;
+    assert_eq!(page.status, 422);
+    ann.open(&path).await;
+    ann.submit(&change, &[("remove-place", "Standing")]).await.expect(200, "seats");
+    assert!(ann.page.says("role=\"status\"") && !ann.page.says("data-quantity"), "{}", ann.page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_slash_at_the_end_leads_to_the_page() {
+    let world = world();
+    let showtime = world.showtime(no_line()).await;
+    let mut ann = Browser::new(&world);
+    for (typed, to) in [
+        ("/tickets/".to_owned(), "/tickets".to_owned()),
+        (format!("/showtimes/{showtime}/?row=1"), format!("/showtimes/{showtime}?row=1")),
+    ] {
+        let page = ann.ask("GET", &typed, String::new()).await;
+        assert_eq!((page.status, page.headers["location"].to_str().unwrap()), (308, &*to));
+    }
+    for typed in ["/nowhere", "//elsewhere.example/", "/tickets//", "/api/v1/events/"] {
+        assert_eq!(ann.ask("GET", typed, String::new()).await.status, 404, "{typed}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_paid_order_shows_a_code_for_each_seat() {
+    let world = world();
+    let showtime = world.showtime(slow_line()).await;
+    let (mut ann, hold) = at_checkout(&world, &showtime).await;
+    let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
+    ann.submit(&format!("/holds/{hold}/order"), &typed).await.expect(200, "paid");
+    assert_eq!(ann.page.html.matches("<svg class=\"qr\"").count(), 2, "{}", ann.page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn times_are_those_of_the_venue() {
+    let world = world();
+    let mut venue = support::venue();
+    venue["timeZone"] = "Asia/Tokyo".into();
+    let showtime = world.showtime_in(venue, json!({"opensAt": "2026-11-20T15:30:00Z"})).await;
+    let path = format!("/showtimes/{showtime}");
+    let mut ann = Browser::new(&world);
+    // 18:30 in London is 3:30 the next morning in Tokyo.
+    for page in ["/", &path] {
+        assert!(ann.open(page).await.says("Fri 25 December 2026, 3:30"), "{}", ann.page.html);
+    }
+    assert!(!ann.page.says("UTC"), "{}", ann.page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_order_whose_money_goes_back_is_still_shown() {
+    let world = world();
+    let showtime = world.showtime(slow_line()).await;
+    let (mut ann, hold) = at_checkout(&world, &showtime).await;
+    let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
+    ann.submit(&format!("/holds/{hold}/order"), &typed).await.expect(200, "paid");
+    let order = ann.path.clone();
+    let refund = world.post(&format!("{order}/refunds")).token(&world.organizer().await).key("refund");
+    refund.json(json!({"reason": "the show is cancelled"})).send().await.expect(StatusCode::ACCEPTED);
+    assert!(ann.open("/tickets").await.says("Money back"), "{}", ann.page.html);
+    assert!(ann.open(&order).await.expect(200, "other").says("€50"), "{}", ann.page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_seat_that_was_given_back_is_still_among_what_was_paid() {
+    let world = world();
+    let showtime = world.showtime(slow_line()).await;
+    let (mut ann, hold) = at_checkout(&world, &showtime).await;
+    let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
+    ann.submit(&format!("/holds/{hold}/order"), &typed).await.expect(200, "paid");
+    let order = ann.path.clone();
+    let lines = |html: &str| html.matches("<td class=\"price\">").count();
+    assert_eq!(lines(&ann.page.html), 2);
+    let seats = world.get(&order).token(&world.organizer().await).send().await.expect(StatusCode::OK);
+    let one = json!({"seats": [seats["seats"][0]["id"]], "reason": "one is ill"});
+    let refunds = format!("{order}/refunds");
+    let refund =
+        async |key: &str| world.post(&refunds).token(&world.organizer().await).key(key).json(one.clone()).send().await;
+    refund("one").await.expect(StatusCode::ACCEPTED);
+    assert_eq!(lines(&ann.open(&order).await.expect(200, "paid").html), 2);
+    refund("again").await.expect_problem(422, "not_in_order");
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_is_on_next_comes_first() {
+    let world = world();
+    let organizer = world.organizer().await;
+    // An event without a date, made before the other.
+    let event = json!({"title": "Some Day", "description": "", "category": "", "city": "", "performers": []});
+    world.post("/events").token(&organizer).json(event).send().await.expect(StatusCode::CREATED);
+    world.showtime(no_line()).await;
+    let mut ann = Browser::new(&world);
+    let home = &ann.open("/").await.expect(200, "home").html;
+    assert!(home.find("Hamlet").unwrap() < home.find("Some Day").unwrap(), "{home}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn two_tabs_without_script_fill_one_basket_and_pay_for_what_they_show() {
+    let world = World::new().found_at(ORIGIN);
+    world.cluster.raise();
+    let id = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z", "method": "passthrough"})).await;
+    let (mut ann, path) = (Browser::new(&world), format!("/showtimes/{id}"));
+    let hold = format!("{path}/hold");
+    ann.open(&path).await;
+    let second_tab = ann.fill(&hold, &[("seats", "Stalls-B-3")]);
+    ann.open(&path).await;
+    ann.submit(&hold, &[("seats", "Stalls-A-1")]).await;
+    ann.open(&format!("{path}?pay=1")).await;
+    let buyer = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
+    let order = format!("/holds/{}/order", ann.page.hold());
+    let first_tab = ann.fill(&order, &buyer);
+
+    ann.send("POST", &hold, second_tab).await;
+    let page = ann.send("POST", &order, first_tab).await;
+    assert!(
+        page.status == 412 && page.says("Your seats have changed in another tab") && page.says("€100"),
+        "{}",
+        page.html
+    );
+    assert_eq!(ann.submit(&order, &buyer).await.status, 200);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_link_from_another_site_is_opened_once_more_for_the_cookie_of_an_organiser() {
+    let world = World::new().found_at(ORIGIN);
+    let open =
+        |path| world.plain("GET", path).header("accept", "text/html").header("sec-fetch-site", "cross-site").send();
+    assert_eq!(open("/organiser").await.header("refresh"), "0; url=/organiser?again=1");
+    assert!(!open("/organiser?again=1").await.headers.contains_key("refresh"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn buyers_are_told_when_only_wheelchair_spaces_are_left() {
+    let world = World::new().found_at(ORIGIN);
+    world.cluster.raise();
+    let mut house = support::venue();
+    house["areas"] = json!([]);
+    for zone in house["plan"]["zones"].as_array_mut().unwrap() {
+        let seats =
+            zone["rows"].as_array_mut().unwrap().iter_mut().flat_map(|row| row["seats"].as_array_mut().unwrap());
+        seats.for_each(|seat| seat["x-vestibule"] = json!({"wheelchair": true}));
+    }
+    let id = world.showtime_in(house, json!({"opensAt": "2026-11-20T09:00:00Z", "method": "fifo"})).await;
+    let page = Browser::new(&world).open(&format!("/showtimes/{id}")).await.html.clone();
+    assert!(page.contains("Only wheelchair spaces"), "{page}");
+}

@@ -1,0 +1,234 @@
+//! Whom a gateway hears takes room inside, and whom nobody hears does not.
+
+use crate::support;
+use crate::support::World;
+use crate::support::browser::{Browser, ORIGIN};
+use http::StatusCode;
+use serde_json::{Value, json};
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+use tokio::io::{AsyncReadExt, AsyncWriteExt, DuplexStream, duplex};
+
+/// An open line with room for one buyer.
+fn narrow() -> Value {
+    json!({"opensAt": "2026-11-20T09:00:00Z", "admission": {"maxActive": 1, "ratePerMinute": 6_000}})
+}
+
+struct Line<'a> {
+    world: &'a World,
+    entries: String,
+}
+
+impl Line<'_> {
+    /// Somebody who joins: the token and the ticket.
+    async fn join(&self) -> (String, String) {
+        let token = self.world.guest().await;
+        let ticket = self.world.post(&self.entries).token(&token).send().await.expect(StatusCode::CREATED);
+        (token, ticket["ticketId"].as_str().unwrap().to_owned())
+    }
+
+    async fn state(&self, (token, ticket): &(String, String)) -> String {
+        let found = self.world.get(&format!("{}/{ticket}", self.entries)).token(token).send().await;
+        found.expect(StatusCode::OK)["state"].as_str().unwrap().to_owned()
+    }
+
+    /// Lets time pass in short steps: if nobody ticks for long, that counts as an outage.
+    async fn pass(&self, secs: u64) {
+        for _ in 0..secs / 2 {
+            self.world.pass(Duration::from_secs(2)).await;
+        }
+    }
+}
+
+fn commands(world: &World) -> u64 {
+    world.cluster.commands.load(Ordering::SeqCst)
+}
+
+/// A world on the newest level whose gateway reports, with a line for one.
+async fn world() -> (World, String) {
+    let world = World::new();
+    world.cluster.raise();
+    world.cluster.follow_newest_rules();
+    let showtime = world.showtime(narrow()).await;
+    let gateway = world.gateway.clone();
+    tokio::spawn(async move { gateway.report_presence().await });
+    (world, showtime)
+}
+
+#[tokio::test(start_paused = true)]
+async fn whoever_is_gone_leaves_the_room_to_the_next_and_shops_on_later() {
+    let (world, showtime) = world().await;
+    let line = Line { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
+    let ann = line.join().await;
+    let claim = format!("{}/{}/claim", line.entries, ann.1);
+    let admission = world.post(&claim).token(&ann.0).send().await.expect(StatusCode::OK)["admissionToken"].clone();
+    let bob = line.join().await;
+    line.pass(30).await;
+    assert_eq!(line.state(&bob).await, "waiting", "she was there half a minute ago");
+    line.pass(60).await;
+    assert_eq!(line.state(&bob).await, "called", "nobody has heard of her for a minute");
+
+    let holds = format!("/showtimes/{showtime}/holds");
+    let hold = world.post(&holds).token(admission.as_str().unwrap()).key("1").json(json!({"seats": ["Stalls-A-1"]}));
+    hold.send().await.expect(StatusCode::CREATED);
+}
+
+#[tokio::test(start_paused = true)]
+async fn whoever_asks_or_watches_is_there() {
+    let (world, showtime) = world().await;
+    let line = Line { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
+    let ann = line.join().await;
+    world.post(&format!("{}/{}/claim", line.entries, ann.1)).token(&ann.0).send().await.expect(StatusCode::OK);
+    let bob = line.join().await;
+
+    // Looks at the seats.
+    for _ in 0..5 {
+        line.pass(30).await;
+        world.get(&format!("/showtimes/{showtime}/seats")).token(&ann.0).send().await.expect(StatusCode::OK);
+    }
+    assert_eq!(line.state(&bob).await, "waiting");
+
+    // Watches the line, and says nothing else.
+    for how in ["header", "parameter"] {
+        let stream = watch(&world, &showtime, &ann.0, how).await;
+        line.pass(150).await;
+        assert_eq!(line.state(&bob).await, "waiting", "{how}");
+        drop(stream);
+    }
+    line.pass(90).await;
+    assert_eq!(line.state(&bob).await, "called");
+}
+
+/// Opens the stream of a line on a connection of its own, and shows who watches.
+async fn watch(world: &World, showtime: &str, token: &str, how: &str) -> DuplexStream {
+    let (mut client, server) = duplex(1 << 16);
+    let router = world.router.clone();
+    let service = hyper_util::service::TowerToHyperService::new(router);
+    let io = hyper_util::rt::TokioIo::new(server);
+    tokio::spawn(hyper::server::conn::http1::Builder::new().serve_connection(io, service));
+    let path = format!("/api/v1/showtimes/{showtime}/queue/live");
+    let head = match how {
+        "header" => format!("GET {path} HTTP/1.1\r\nhost: x\r\nauthorization: Bearer {token}\r\n\r\n"),
+        _ => format!("GET {path}?token={token} HTTP/1.1\r\nhost: x\r\n\r\n"),
+    };
+    client.write_all(head.as_bytes()).await.unwrap();
+    let mut first = [0; 12];
+    client.read_exact(&mut first).await.unwrap();
+    assert_eq!(&first, b"HTTP/1.1 200");
+    client
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_token_that_is_not_valid_stops_a_stream_only_where_it_was_made_for_it() {
+    let (world, showtime) = world().await;
+    let path = format!("/showtimes/{showtime}/queue/live");
+    let with_header = world.get(&path).token("nonsense");
+    // The stream has no end, so only its head is read.
+    let opened = tokio::time::timeout(Duration::from_secs(30), with_header.send()).await;
+    assert!(opened.is_err(), "released programs may send a token that has expired");
+    world.get(&format!("{path}?token=nonsense")).send().await.expect_problem(401, "invalid_token");
+}
+
+#[tokio::test(start_paused = true)]
+async fn nothing_is_reported_where_nobody_is_inside() {
+    let (world, showtime) = world().await;
+    let line = Line { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
+    let ann = line.join().await;
+    line.pass(30).await;
+    let before = commands(&world);
+    line.pass(60).await;
+    assert!(commands(&world) > before, "she is called, so the gateway says that it listens");
+    world
+        .call("DELETE", &format!("{}/{}", line.entries, ann.1))
+        .token(&ann.0)
+        .send()
+        .await
+        .expect(StatusCode::NO_CONTENT);
+    world.get(&format!("/showtimes/{showtime}/queue")).send().await.expect(StatusCode::OK);
+    line.pass(30).await;
+    let before = commands(&world);
+    line.pass(120).await;
+    assert_eq!(commands(&world), before);
+}
+
+#[tokio::test(start_paused = true)]
+async fn whoever_missed_the_call_joins_again_and_is_next() {
+    let (world, showtime) = world().await;
+    let world = world.found_at(ORIGIN);
+    let line = Line { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
+    let path = format!("/showtimes/{showtime}");
+    let mut ann = Browser::new(&world);
+    ann.open(&path).await.expect(200, "outside");
+    ann.submit(&format!("{path}/join"), &[]).await.expect(200, "called");
+    line.pass(124).await;
+    assert!(ann.open(&path).await.expect(200, "missed").says("Your place is kept"));
+
+    // Somebody else is inside now, and somebody waits.
+    let bob = line.join().await;
+    assert_eq!(line.state(&bob).await, "called");
+    let cid = line.join().await;
+    ann.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting");
+    assert!(ann.page.says("You are next"), "{}", ann.page.html);
+    world
+        .call("DELETE", &format!("{}/{}", line.entries, bob.1))
+        .token(&bob.0)
+        .send()
+        .await
+        .expect(StatusCode::NO_CONTENT);
+    line.pass(2).await;
+    ann.open(&path).await.expect(200, "called");
+    assert_eq!(line.state(&cid).await, "waiting");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_line_without_free_seats_stands_still_and_says_so() {
+    let world = World::new().found_at(ORIGIN);
+    world.cluster.raise();
+    world.cluster.follow_newest_rules();
+    let mut venue = support::venue();
+    venue["areas"] = json!([]);
+    let showtime = world.showtime_in(venue, narrow()).await;
+    let line = Line { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
+    let path = format!("/showtimes/{showtime}");
+    let status = async || world.get(&format!("{path}/queue")).send().await.expect(StatusCode::OK);
+    let organiser = world.organizer().await;
+    let rest = ["Stalls-A-2", "Stalls-A-3", "Stalls-B-1", "Stalls-B-2", "Stalls-B-3"];
+    let rest = [&rest[..], &["Circle-A-1", "Circle-A-2", "Circle-A-3", "Circle-A-4"]].concat();
+    let taken = json!({"seats": rest, "reason": "press"});
+    world.post(&format!("{path}/blocks")).token(&organiser).json(taken).send().await.expect(StatusCode::OK);
+
+    let ann = line.join().await;
+    let claim = world.post(&format!("{}/{}/claim", line.entries, ann.1)).token(&ann.0).send().await;
+    let admission = claim.expect(StatusCode::OK)["admissionToken"].as_str().unwrap().to_owned();
+    let mut bob = Browser::new(&world);
+    bob.open(&path).await.expect(200, "outside");
+    bob.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting");
+    assert_eq!(status().await["waitsForSeats"], false);
+    let full = r#"<p class="notice" data-full>The line stands still"#;
+    assert!(!bob.page.says(full));
+
+    let hold = world.post(&format!("{path}/holds")).token(&admission).key("1").json(json!({"seats": ["Stalls-A-1"]}));
+    let hold = hold.send().await.expect(StatusCode::CREATED);
+    line.pass(2).await;
+    assert_eq!(status().await["waitsForSeats"], true);
+    assert!(bob.open(&path).await.expect(200, "waiting").says(full));
+
+    let order = json!({"holdId": hold["holdId"], "email": "ann@example.org"});
+    let order = world.post("/orders").token(&ann.0).key("2").json(order).send().await.expect(StatusCode::CREATED);
+    let pay = format!("/orders/{}/payments", order["orderId"].as_str().unwrap());
+    let card = json!({"method": {"type": "card", "token": "tok_ok"}});
+    world.post(&pay).token(&ann.0).key("3").json(card).send().await.expect(StatusCode::OK);
+    line.pass(4).await;
+    assert!(bob.open(&path).await.expect(200, "returns").says("All seats are sold"), "he keeps his place");
+    assert!(bob.page.says("You are next"));
+    let mut cid = Browser::new(&world);
+    cid.open(&path).await.expect(200, "returns");
+    cid.submit(&format!("{path}/join"), &[]).await.expect(200, "returns");
+    assert!(cid.page.says("1 ahead of you"));
+
+    let release = json!({"seats": ["Circle-A-1"]});
+    world.post(&format!("{path}/blocks/release")).token(&organiser).json(release).send().await.expect(StatusCode::OK);
+    line.pass(4).await;
+    bob.open(&path).await.expect(200, "called");
+    cid.open(&path).await.expect(200, "waiting");
+}

@@ -1,0 +1,151 @@
+//! Parts of the cluster that a gateway cannot reach, and crowds that wait for them: everything else is sold on.
+
+use crate::support::{Answer, START, World, config};
+use futures::future::join_all;
+use http::StatusCode;
+use serde_json::json;
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+use tokio::time::Instant;
+use vestibule_cluster::NodeReach;
+use vestibule_cluster::unreached::Unreached;
+use vestibule_engine::{GroupId, ShowtimeId, Timestamp};
+use vestibule_gateway::GatewayConfig;
+
+/// A gateway with this many places, and two shows that are open, each in a group of its own.
+async fn two_shows(requests_max: usize, method: &str) -> (World, String, String) {
+    let world = World::with(GatewayConfig { requests_max, ..config() });
+    let sale = || json!({"method": method, "opensAt": "2026-11-20T09:00:00Z"});
+    let first = world.showtime(sale()).await;
+    loop {
+        let other = world.showtime(sale()).await;
+        if group_of(&other) != group_of(&first) {
+            return (world, first, other);
+        }
+    }
+}
+
+fn group_of(showtime: &str) -> GroupId {
+    showtime.parse::<ShowtimeId>().expect("an id").group()
+}
+
+/// Somebody takes a seat, and how long that takes.
+async fn hold(world: &World, showtime: &str, seat: &str) -> (Answer, Duration) {
+    let begun = Instant::now();
+    let guest = world.guest().await;
+    let path = format!("/showtimes/{showtime}/holds");
+    let held = world.post(&path).token(&guest).key(seat).json(json!({"seats": [seat]})).send().await;
+    (held, begun.elapsed())
+}
+
+async fn figure(world: &World, name: &str) -> i64 {
+    let figures = world.get("/metrics").send().await;
+    let text = String::from_utf8(figures.body.to_vec()).expect("text");
+    let found = text.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.parse().ok());
+    found.unwrap_or_else(|| panic!("there is no {name} in {text}"))
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_dead_group_stops_only_its_own_shows() {
+    let (world, dead, healthy) = two_shows(400, "passthrough").await;
+    let line = format!("/showtimes/{dead}/queue");
+    let before = world.get(&line).send().await;
+    assert_eq!((before.status, before.header("age")), (StatusCode::OK, ""));
+    world.cluster.silent_groups.lock().insert(group_of(&dead));
+    world.pass(Duration::from_secs(10)).await;
+
+    // Far more people than the gateway has places wait for the dead show. Meanwhile the other one sells.
+    let begun = Instant::now();
+    let crowd = join_all((0..1_000).map(|_| world.get(&line).send()));
+    let (crowd, (held, took)) = tokio::join!(crowd, hold(&world, &healthy, "Stalls-A-1"));
+    held.expect(StatusCode::CREATED);
+    assert_eq!(took, Duration::ZERO, "nobody waits for another show");
+    // One failure answers all who wait, with the last status and its age. The others are told why they are not served.
+    let patience = config().read_patience;
+    assert!(begun.elapsed() < patience * 2, "it took {:?}", begun.elapsed());
+    let (served, shed): (Vec<_>, Vec<_>) = crowd.into_iter().partition(|answer| answer.status == StatusCode::OK);
+    assert_eq!(served.len(), 300, "a show gets three places in four");
+    assert!(served.iter().all(|answer| answer.body == before.body && answer.header("age") == "12"));
+    for answer in shed.into_iter().take(3) {
+        let problem = answer.expect_problem(503, "overloaded");
+        assert!(problem["detail"].as_str().is_some_and(|detail| detail.contains("this show")), "{problem}");
+    }
+    assert_eq!(figure(&world, "vestibule_gateway_requests_shed_from_share_total").await, 700);
+    assert_eq!(figure(&world, "vestibule_gateway_groups_silent").await, 1);
+
+    // From now on nobody waits, and one query at a time looks whether the group is back.
+    world.cluster.asked_in_vain.store(0, Ordering::SeqCst);
+    let begun = Instant::now();
+    for _ in 0..10 {
+        let answers = join_all((0..300).map(|_| world.get(&line).send())).await;
+        assert!(answers.iter().all(|answer| answer.status == StatusCode::OK));
+        world.pass(Duration::from_secs(1)).await;
+    }
+    assert!(begun.elapsed() < Duration::from_secs(11));
+    let asked = world.cluster.asked_in_vain.load(Ordering::SeqCst);
+    assert!((1..=10).contains(&asked), "{asked} queries");
+    let refused = world.get(&format!("/showtimes/{dead}/seats")).send().await;
+    refused.expect_problem(503, "unavailable");
+
+    // Once the group is back, its show goes on.
+    world.cluster.silent_groups.lock().clear();
+    for _ in 0..4 {
+        world.pass(Duration::from_secs(1)).await;
+    }
+    assert_eq!(world.get(&line).send().await.header("age"), "");
+    hold(&world, &dead, "Stalls-A-1").await.0.expect(StatusCode::CREATED);
+    assert_eq!(figure(&world, "vestibule_gateway_groups_silent").await, 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn people_see_how_old_a_status_is() {
+    let (world, dead, _) = two_shows(400, "fifo").await;
+    let page = format!("/showtimes/{dead}");
+    let look = || world.plain("GET", &page).header("accept", "text/html").send();
+    let says = |answer: &Answer, text: &str| String::from_utf8_lossy(&answer.body).contains(text);
+    assert!(!says(&look().await, "This is how it stood"));
+    world.cluster.silent_groups.lock().insert(group_of(&dead));
+    world.pass(Duration::from_secs(60)).await;
+    let answer = look().await;
+    assert_eq!(answer.status, StatusCode::OK);
+    assert!(says(&answer, "This is how it stood at 8:59"), "{}", String::from_utf8_lossy(&answer.body));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_crowd_for_a_healthy_show_leaves_others_a_way_in() {
+    let (world, hot, other) = two_shows(40, "passthrough").await;
+    let guest = world.guest().await;
+    // Commands hang, as in a moment of many orders.
+    world.cluster.stalled.send_replace(true);
+    let path = format!("/showtimes/{hot}/holds");
+    let body = || json!({"seats": ["Stalls-A-1"]});
+    let crowd = join_all((0..100).map(|_| world.post(&path).token(&guest).key("hold").json(body()).send()));
+    let others = async {
+        tokio::time::sleep(Duration::from_millis(1)).await;
+        let answer = world.get(&format!("/showtimes/{other}/queue")).send().await;
+        world.cluster.stalled.send_replace(false);
+        answer.status
+    };
+    let (crowd, other) = tokio::join!(crowd, others);
+    assert_eq!(other, StatusCode::OK);
+    assert_eq!(crowd.iter().filter(|answer| answer.status == StatusCode::SERVICE_UNAVAILABLE).count(), 70);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_gateway_says_which_nodes_it_does_not_reach_and_that_its_clock_is_off() {
+    let world = World::new();
+    let ready = || async { world.get("/health/ready").send().await.expect(StatusCode::OK) };
+    assert_eq!(ready().await, json!({"status": "ready"}));
+    let node = |node| {
+        let mut seen = NodeReach::new(node, format!("10.0.0.{node}:7101"));
+        seen.clock = Some(Timestamp(START + 8_000));
+        seen
+    };
+    let mut lost = node(2);
+    lost.unreached = Some((Unreached::Silent, Duration::from_secs(7)));
+    *world.cluster.reach.lock() = vec![node(1), lost, node(3)];
+    assert_eq!(ready().await, json!({"status": "ready", "unreachedNodes": [2]}));
+    assert_eq!(figure(&world, "vestibule_gateway_node_unreached{node=\"2\"}").await, 1);
+    assert_eq!(figure(&world, "vestibule_gateway_node_unreached{node=\"3\"}").await, 0);
+    assert_eq!(figure(&world, "vestibule_gateway_clock_ahead_milliseconds").await, -8_000);
+}

@@ -1,0 +1,224 @@
+//! A gateway behind a real socket: connections, limits and shutdown.
+
+use crate::support;
+use crate::support::World;
+use axum::serve::Listener;
+use std::io;
+use std::net::SocketAddr;
+use std::time::Duration;
+use tokio::io::{AsyncReadExt, AsyncWriteExt, DuplexStream, duplex};
+use tokio::net::{TcpListener, TcpStream};
+use tokio::sync::{mpsc, oneshot};
+use tokio::task::JoinHandle;
+use tokio::time::{Instant, timeout};
+use vestibule_gateway::{GatewayConfig, serve};
+
+struct Served {
+    world: World,
+    address: SocketAddr,
+    stop: oneshot::Sender<()>,
+    done: JoinHandle<()>,
+}
+
+/// Connections in memory.
+struct Pipes(mpsc::UnboundedReceiver<DuplexStream>);
+
+impl Listener for Pipes {
+    type Io = DuplexStream;
+    type Addr = ();
+
+    async fn accept(&mut self) -> (DuplexStream, ()) {
+        match self.0.recv().await {
+            Some(pipe) => (pipe, ()),
+            None => std::future::pending().await,
+        }
+    }
+
+    fn local_addr(&self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+async fn served(config: GatewayConfig) -> Served {
+    let world = World::with(config);
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let address = listener.local_addr().unwrap();
+    let (stop, stopped) = oneshot::channel();
+    let done = tokio::spawn(serve(listener, world.gateway.clone(), async {
+        let _ = stopped.await;
+    }));
+    Served { world, address, stop, done }
+}
+
+async fn send(address: SocketAddr, text: &str) -> TcpStream {
+    let mut stream = TcpStream::connect(address).await.unwrap();
+    stream.write_all(text.as_bytes()).await.unwrap();
+    stream
+}
+
+async fn all(mut stream: TcpStream) -> String {
+    let mut text = Vec::new();
+    // If the connection is reset, the text up to there counts.
+    let _ = stream.read_to_end(&mut text).await;
+    String::from_utf8_lossy(&text).into_owned()
+}
+
+/// Checks that a raw response is a complete problem.
+fn expect_problem(answer: &str, status: u16, code: &str) {
+    let (head, body) = answer.split_once("\r\n\r\n").unwrap_or((answer, ""));
+    assert!(head.starts_with(&format!("HTTP/1.1 {status}")), "{answer}");
+    assert!(head.contains("content-type: application/problem+json"), "{answer}");
+    assert!(head.contains(&format!("content-length: {}", body.len())), "{answer}");
+    let body: serde_json::Value = serde_json::from_str(body).unwrap();
+    assert_eq!((&body["status"], &body["code"]), (&status.into(), &code.into()), "{body}");
+    assert!(body["requestId"].as_str().is_some_and(|id| head.contains(id)), "{answer}");
+}
+
+const GUEST: &str = "POST /api/v1/auth/guest HTTP/1.1\r\nhost: x\r\nconnection: close\r\ncontent-length: 0\r\n\r\n";
+
+#[tokio::test]
+async fn heads_are_bounded_in_time_and_size() {
+    let served = served(GatewayConfig { head_timeout: Duration::from_millis(100), ..support::config() }).await;
+    assert!(all(send(served.address, GUEST).await).await.starts_with("HTTP/1.1 201"));
+    // A head that stops in the middle is given up.
+    let slow = send(served.address, "GET /health/live HTTP/1.1\r\nhost: x\r\nx-slow: ").await;
+    assert!(!all(slow).await.starts_with("HTTP/1.1 200"));
+    let many: String = (0..100).map(|n| format!("x-{n}: 1\r\n")).collect();
+    let many = format!("GET /health/live HTTP/1.1\r\nhost: x\r\n{many}\r\n");
+    // Much longer than what is read of it: the unread rest must not prevent the client from getting the response.
+    let long = format!("GET /health/live HTTP/1.1\r\nhost: x\r\nx-long: {}\r\n\r\n", "x".repeat(8 << 20));
+    let address = format!("GET /{} HTTP/1.1\r\nhost: x\r\n\r\n", "x".repeat(70_000));
+    for (request, status, code) in [
+        (many.as_str(), 431, "head_too_large"),
+        (&long, 431, "head_too_large"),
+        (&address, 431, "head_too_large"),
+        ("nonsense\r\n\r\n", 400, "malformed_request"),
+    ] {
+        let answer = all(send(served.address, request).await).await;
+        expect_problem(&answer, status, code);
+    }
+    assert!(all(send(served.address, GUEST).await).await.starts_with("HTTP/1.1 201"));
+    served.stop.send(()).unwrap();
+    served.done.await.unwrap();
+}
+
+/// Found by `vestibule-sim run --seed 17`: clients that sent nothing, or only the beginning of HTTP/2's preface, kept
+/// their connection.
+#[tokio::test]
+async fn a_connection_that_does_not_begin_is_not_waited_for() {
+    let served = served(GatewayConfig { head_timeout: Duration::from_millis(100), ..support::config() }).await;
+    for begin in ["", "P", "PRI * HTTP/2.0\r\n"] {
+        let silent = send(served.address, begin).await;
+        let closed = tokio::time::timeout(Duration::from_secs(10), all(silent)).await;
+        assert!(closed.is_ok(), "{begin:?} still keeps its connection");
+    }
+    assert!(all(send(served.address, GUEST).await).await.starts_with("HTTP/1.1 201"));
+    served.stop.send(()).unwrap();
+    served.done.await.unwrap();
+}
+
+#[tokio::test]
+async fn what_is_under_way_ends_well() {
+    let served = served(GatewayConfig { first_token_keys: None, ..support::config() }).await;
+    // The token keys cannot be loaded yet, so the request waits.
+    served.world.cluster.stalled.send_replace(true);
+    let waiting = send(served.address, GUEST).await;
+    let idle = send(served.address, "GET /health/live HTTP/1.1\r\nhost: x\r\n\r\n").await;
+    let metrics = "GET /metrics HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n";
+    while !all(send(served.address, metrics).await).await.contains("requests_in_flight 2") {
+        tokio::task::yield_now().await;
+    }
+    served.stop.send(()).unwrap();
+    while TcpStream::connect(served.address).await.is_ok() {
+        tokio::task::yield_now().await;
+    }
+    assert!(!served.done.is_finished());
+    served.world.cluster.stalled.send_replace(false);
+    assert!(all(waiting).await.starts_with("HTTP/1.1 201"));
+    assert!(all(idle).await.starts_with("HTTP/1.1 200"));
+    served.done.await.unwrap();
+}
+
+#[tokio::test]
+async fn nobody_waits_for_ever() {
+    let config = GatewayConfig { drain_timeout: Duration::from_millis(50), ..support::config() };
+    let served = served(config).await;
+    let silent = TcpStream::connect(served.address).await.unwrap();
+    let half = send(served.address, "POST /api/v1/auth/guest HTTP/1.1\r\nhost: x\r\ncontent-length: 9\r\n\r\n{").await;
+    assert!(all(send(served.address, GUEST).await).await.starts_with("HTTP/1.1 201"));
+    let half_answered = all(half);
+    served.stop.send(()).unwrap();
+    served.done.await.unwrap();
+    assert!(!half_answered.await.starts_with("HTTP/1.1 2"));
+    drop(silent);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_request_that_hangs_is_given_up() {
+    let world = World::new();
+    let guest = world.guest().await;
+    let showtime = world.showtime(serde_json::json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
+    world.cluster.stalled.send_replace(true);
+    let entries = format!("/showtimes/{showtime}/queue/entries");
+    world.post(&entries).token(&guest).send().await.expect_problem(503, "outcome_unknown");
+}
+
+#[tokio::test]
+async fn half_a_body_is_not_waited_for() {
+    let served = served(GatewayConfig { body_timeout: Duration::from_millis(50), ..support::config() }).await;
+    let head = "POST /api/v1/auth/guest HTTP/1.1\r\nhost: x\r\nconnection: close\r\ncontent-length: 9\r\n\r\n{";
+    let answer = all(send(served.address, head).await).await;
+    assert!(answer.starts_with("HTTP/1.1 408") && answer.contains("body_too_slow"), "{answer}");
+    served.stop.send(()).unwrap();
+    served.done.await.unwrap();
+}
+
+#[tokio::test]
+async fn whoever_still_sends_learns_that_it_is_too_much() {
+    let served = served(support::config()).await;
+    let body = vec![b'x'; 16 << 20];
+    for how in [format!("content-length: {}", body.len()), "transfer-encoding: chunked".to_owned()] {
+        let mut stream = TcpStream::connect(served.address).await.unwrap();
+        let head = format!("POST /api/v1/auth/guest HTTP/1.1\r\nhost: x\r\nconnection: close\r\n{how}\r\n\r\n");
+        stream.write_all(head.as_bytes()).await.unwrap();
+        if how.ends_with("chunked") {
+            stream.write_all(format!("{:x}\r\n", body.len()).as_bytes()).await.unwrap();
+        }
+        // Like clients that read nothing before they have sent everything.
+        stream.write_all(&body).await.expect("the whole body is accepted");
+        if how.ends_with("chunked") {
+            stream.write_all(b"\r\n0\r\n\r\n").await.expect("the end too");
+        }
+        expect_problem(&all(stream).await, 413, "body_too_large");
+    }
+    served.stop.send(()).unwrap();
+    served.done.await.unwrap();
+}
+
+#[tokio::test(start_paused = true)]
+async fn whoever_does_not_read_loses_the_place() {
+    let config = GatewayConfig { connections_max: 1, ..support::config() };
+    let write_timeout = config.write_timeout;
+    let world = World::with(config);
+    let (pipes, listener) = mpsc::unbounded_channel();
+    let serving = tokio::spawn(serve(Pipes(listener), world.gateway.clone(), std::future::pending()));
+    let connect = async |request: &str| {
+        let (near, far) = duplex(1_024);
+        pipes.send(far).unwrap();
+        let mut near = near;
+        near.write_all(request.as_bytes()).await.unwrap();
+        near
+    };
+
+    // Its responses do not fit into the pipe, and it reads none of them.
+    let start = Instant::now();
+    let deaf = connect(&"GET /metrics HTTP/1.1\r\nhost: x\r\n\r\n".repeat(2)).await;
+    let mut next = connect("GET /health/live HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n").await;
+    let mut answer = String::new();
+    timeout(write_timeout * 10, next.read_to_string(&mut answer)).await.expect("the place is free").unwrap();
+    assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");
+    let waited = start.elapsed();
+    assert!(waited >= write_timeout && waited < write_timeout + Duration::from_secs(1), "after {waited:?}");
+    drop(deaf);
+    serving.abort();
+}
