@@ -21,11 +21,35 @@ fn the_simulator_has_floors() {
 }
 
 #[test]
-fn the_map_shows_the_floors_of_raft() {
+fn the_gateway_has_floors() {
+    let source = Source::read("gateway/src/lib.rs");
+    assert_none(source.upward_uses(""));
+    assert_none(source.circles());
+}
+
+#[test]
+fn below_its_faces_the_gateway_knows_no_http() {
+    let floors = layers(&read(&repository().join("gateway/src/layers.txt")));
+    let below: Vec<&str> =
+        floors.iter().map(|(floor, _)| floor.as_str()).take_while(|floor| *floor != "http").collect();
+    assert!(below.contains(&"desk"), "{below:?}");
+    let crates = ["http::", "axum::", "hyper::", "hyper_util::", "http_body_util::", "cookie::"];
+    assert_none(Source::read("gateway/src/lib.rs").mentions(&below, &crates));
+}
+
+#[test]
+fn the_contract_has_no_circles() {
+    assert_none(Source::read("api/src/lib.rs").circles());
+}
+
+#[test]
+fn the_map_shows_the_floors() {
     let map = read(&repository().join("ARCHITECTURE.md"));
     let row = |(module, about): &(String, String)| format!("| `{module}` | {about} |");
-    let rows = layers(&read(&repository().join("raft/src/layers.txt"))).iter().map(row).collect::<Vec<_>>().join("\n");
-    assert!(map.contains(&rows), "ARCHITECTURE.md lacks these lines:\n{rows}");
+    for list in ["raft/src/layers.txt", "gateway/src/layers.txt"] {
+        let rows = layers(&read(&repository().join(list))).iter().map(row).collect::<Vec<_>>().join("\n");
+        assert!(map.contains(&rows), "ARCHITECTURE.md lacks these lines:\n{rows}");
+    }
 }
 
 #[test]

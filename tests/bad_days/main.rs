@@ -15,6 +15,7 @@ mod power_cut;
 mod restarts;
 mod rolled_back;
 mod slow_disk;
+mod upgrade;
 
 use std::process::Command;
 use support::{group_of, often, turn};

@@ -1,11 +1,9 @@
 //! `ctl verify-data` on the data of a real node: a running node is left alone, and damage to sled's files is always
 //! noticed.
 
-mod support;
-
+use crate::support::{Cluster, clean_report, vestibule};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
-use support::{Cluster, clean_report, vestibule};
 
 /// Positions tried in the files of the checkpoint.
 const FLIPS: usize = 24;

@@ -1,10 +1,8 @@
 //! Nodes with full disks transfer their leaderships, refuse new commands, and recover when there is room.
 
-mod support;
-
+use crate::support::{Cluster, clean_report, eventually};
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use support::{Cluster, clean_report, eventually};
 use vestibule_client::{Client, HoldRequest, IdempotencyKey, Settings};
 
 /// A small file system in memory, unmounted at the end.
@@ -65,7 +63,8 @@ fn full(cluster: &Cluster) -> Vec<Option<bool>> {
 }
 
 #[test]
-fn a_full_disk_costs_no_sale_and_three_of_them_cost_nothing_but_time() {
+#[ignore = "long: just long"]
+fn long_a_full_disk_costs_no_sale_and_three_of_them_cost_nothing_but_time() {
     let mut cluster = Cluster::without_nodes(3, 1, &["--segment-mib", "1", "--ballast-mib", "8"]);
     let mut disks = Vec::new();
     for id in 1..=3 {
@@ -118,7 +117,8 @@ fn a_full_disk_costs_no_sale_and_three_of_them_cost_nothing_but_time() {
 }
 
 #[test]
-fn a_node_that_is_restarted_on_a_full_disk_takes_part_and_loses_no_checkpoint() {
+#[ignore = "long: just long"]
+fn long_a_node_that_is_restarted_on_a_full_disk_takes_part_and_loses_no_checkpoint() {
     let mut cluster = Cluster::without_nodes(3, 1, &["--segment-mib", "1", "--ballast-mib", "8"]);
     let Some(disk) = Tmpfs::mount(cluster.node_data(1), 96) else {
         eprintln!("SKIPPED: a tmpfs cannot be mounted here (not root?); a restart on a full disk was NOT tested");

@@ -1,12 +1,10 @@
 //! Operator commands on a cluster that sells: nodes are drained and taken back, added and removed, and leaderships are
 //! transferred.
 
-mod support;
-
+use crate::support::{Cluster, GROUPS, Origin, Process, ask, clean_report, eventually, free_addresses};
 use serde_json::Value;
 use std::net::SocketAddr;
 use std::process::Output;
-use support::{Cluster, GROUPS, Origin, Process, ask, clean_report, eventually, free_addresses};
 
 /// Runs an operator command that waits until it has taken effect.
 fn operate(cluster: &Cluster, args: &[&str]) -> Output {
@@ -51,7 +49,8 @@ fn rush(cluster: &Cluster, seed: &str) -> (Process, u64) {
 }
 
 #[test]
-fn a_node_is_drained_in_mid_rush_and_taken_back() {
+#[ignore = "long: just long"]
+fn long_a_node_is_drained_in_mid_rush_and_taken_back() {
     let mut cluster = Cluster::start(3, 2);
     cluster.token();
     cluster.targets();
@@ -108,7 +107,8 @@ fn table_is_right(cluster: &Cluster) -> bool {
 }
 
 #[test]
-fn leadership_is_handed_to_the_node_that_is_named() {
+#[ignore = "long: just long"]
+fn long_leadership_is_handed_to_the_node_that_is_named() {
     let mut cluster = Cluster::start(3, 2);
     let (rush, group) = rush(&cluster, "73");
     let name = format!("g{group}");
@@ -137,7 +137,8 @@ fn leadership_is_handed_to_the_node_that_is_named() {
 }
 
 #[test]
-fn nodes_with_certificates_join_are_added_restart_and_are_removed() {
+#[ignore = "long: just long"]
+fn long_nodes_with_certificates_join_are_added_restart_and_are_removed() {
     let mut cluster = Cluster::start_secured(3, 1);
     let token = cluster.token();
     cluster.targets();

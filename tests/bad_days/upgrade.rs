@@ -1,17 +1,14 @@
 //! A cluster of the last released version is upgraded to the program under test, one process after the other, while it
 //! sells.
 
-#[path = "bad_days/buyers.rs"]
-#[expect(dead_code, reason = "the bad days use all of it")]
-mod buyers;
-mod support;
-
-use buyers::Crowd;
+use crate::buyers::Crowd;
+use crate::support::{
+    Cluster, GROUPS, Origin, PROGRAM, ask, clean_report, eventually, group_of, hex, often, released, turn,
+};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::{Duration, Instant};
-use support::{Cluster, GROUPS, Origin, PROGRAM, ask, clean_report, eventually, group_of, hex, often, released, turn};
 use vestibule_engine::GroupId;
 use vestibule_raft::checkpoint::Checkpoints;
 use vestibule_raft::data::DataDir;

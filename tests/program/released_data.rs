@@ -1,8 +1,8 @@
 //! Data of released versions under today's program: it is undamaged, gives the same answers, also once the groups were
 //! raised to today's level, and its log replays to the same state.
 
-mod support;
-
+use crate::support::released::{FIRST, Release, SECOND};
+use crate::support::{Cluster, PATIENCE, ask, eventually, hex, vestibule};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -10,8 +10,6 @@ use std::net::SocketAddr;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-use support::released::{FIRST, Release, SECOND};
-use support::{Cluster, PATIENCE, ask, eventually, hex, vestibule};
 use tokio::net::TcpListener;
 use tokio::runtime::Runtime;
 use tokio_stream::wrappers::TcpListenerStream;

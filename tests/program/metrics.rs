@@ -1,11 +1,9 @@
 //! Metrics, health checks and logs of nodes and gateways.
 
-mod support;
-
+use crate::support::{Cluster, ask, clean_report, eventually, vestibule};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
-use support::{Cluster, ask, clean_report, eventually, vestibule};
 
 fn figures(address: SocketAddr) -> Figures {
     let answer = ask(address, "GET /metrics HTTP/1.1", "");
@@ -40,7 +38,7 @@ fn health(address: SocketAddr, what: &str) -> bool {
 
 /// The names in the tables of `docs/operations/metrics.md`.
 fn documented() -> BTreeSet<String> {
-    let page = include_str!("../docs/operations/metrics.md");
+    let page = include_str!("../../docs/operations/metrics.md");
     let rows = page.lines().filter_map(|line| line.strip_prefix("| `vestibule_"));
     rows.map(|row| format!("vestibule_{}", row.split('`').next().expect("a name"))).collect()
 }

@@ -1,13 +1,11 @@
 //! Only the owner can read the files that contain keys, whatever the user's `umask` is.
 
-mod support;
-
+use crate::support::{PROGRAM, Process};
 use serde_json::Value;
 use std::fs::Permissions;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use support::{PROGRAM, Process};
 
 /// The binary, started with a `umask` that gives everybody all rights.
 fn careless(args: &[&str]) -> Command {

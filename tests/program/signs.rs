@@ -1,14 +1,12 @@
 //! What operators see when a cluster is in trouble: logs, `ctl status`, metrics and health checks.
 
-mod support;
-
+use crate::support::{Cluster, GROUPS, Process, ask, eventually, files, free_addresses, refusal, vestibule};
 use http_body_util::{BodyExt, Full};
 use serde_json::Value;
 use std::net::SocketAddr;
 use std::path::Path;
 use std::process::{Output, Stdio};
 use std::time::{Duration, Instant};
-use support::{Cluster, GROUPS, Process, ask, eventually, files, free_addresses, refusal, vestibule};
 use tonic::codegen::Service;
 use tonic::transport::Endpoint;
 
@@ -233,7 +231,7 @@ fn messages(source: &str) -> Vec<String> {
 
 #[test]
 fn every_warning_and_error_stands_in_the_runbook() {
-    let page = include_str!("../docs/operations/messages.md");
+    let page = include_str!("../../docs/operations/messages.md");
     let sources =
         ["src", "cluster/src", "raft/src", "gateway/src"].map(|part| Path::new(env!("CARGO_MANIFEST_DIR")).join(part));
     let sources =

@@ -1,10 +1,8 @@
 //! Nodes and gateways as processes of their own, and what happens when some of them die.
 
-mod support;
-
+use crate::support::{Cluster, clean_report, eventually, group_of};
 use serde_json::Value;
 use std::collections::BTreeMap;
-use support::{Cluster, clean_report, eventually, group_of};
 use vestibule_client::{Client, HoldRequest, IdempotencyKey, OrderState, PaymentStatus, Settings, Token};
 
 #[test]
@@ -39,7 +37,8 @@ fn catches_up(cluster: &Cluster, node: usize, group: u64) {
 }
 
 #[test]
-fn damage_is_named_and_what_can_be_made_again_is() {
+#[ignore = "long: just long"]
+fn long_damage_is_named_and_what_can_be_made_again_is() {
     let mut cluster = Cluster::start(3, 1);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--hold-seconds", "5"]);

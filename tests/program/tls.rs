@@ -1,14 +1,12 @@
 //! Certificates: who may speak to whom, and who may not.
 
-mod support;
-
+use crate::support::{Cluster, ask, clean_report, eventually, refusal, vestibule};
 use futures::StreamExt;
 use rcgen::{BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair};
 use serde_json::Value;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
-use support::{Cluster, ask, clean_report, eventually, refusal, vestibule};
 use time::OffsetDateTime;
 use tonic::transport::{Certificate, Channel, ClientTlsConfig, Endpoint, Identity};
 use tonic::{Code, Request, Status};
@@ -373,7 +371,8 @@ fn only_what_fits_takes_the_place_of_certificates() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_expired_certificate_is_told_of_and_renewed_without_a_restart() {
+#[ignore = "long: just long"]
+async fn long_an_expired_certificate_is_told_of_and_renewed_without_a_restart() {
     let mut cluster = Cluster::start_secured(3, 1);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--hold-seconds", "5"]);

@@ -1,9 +1,7 @@
 //! Nodes that run short of memory say so, take in nothing new that stays, and sell on.
 
-mod support;
-
+use crate::support::{Cluster, ask, clean_report, eventually, vestibule};
 use std::process::Output;
-use support::{Cluster, ask, clean_report, eventually, vestibule};
 use vestibule_client::{Client, Settings};
 
 fn text(output: &Output) -> String {

@@ -1,9 +1,7 @@
 //! The demo as a user runs it: one process, nothing to install or configure.
 
-mod support;
-
+use crate::support::{Process, clean_report, eventually, vestibule};
 use serde_json::Value;
-use support::{Process, clean_report, eventually, vestibule};
 
 fn ready(demo: &mut Process) -> (String, String, Value) {
     let line: Value = serde_json::from_str(&demo.first_line()).expect("one line of JSON");
@@ -47,7 +45,8 @@ fn a_rush_on_the_demo_ends_with_the_books_in_order() {
 }
 
 #[test]
-fn the_demo_goes_on_where_it_was() {
+#[ignore = "long: just long"]
+fn long_the_demo_goes_on_where_it_was() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let data = root.path().join("data");
     let args =

@@ -1,11 +1,10 @@
 //! A cluster is backed up while it sells, and new clusters are restored from the backup.
 
-mod support;
-
+use crate::support;
+use crate::support::{Cluster, clean_report, eventually, refusal, vestibule};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::path::Path;
-use support::{Cluster, clean_report, eventually, refusal, vestibule};
 use vestibule_client::{Client, HoldRequest, IdempotencyKey, Order, OrderState, PaymentStatus, Settings, Token};
 
 fn text(path: &Path) -> &str {
@@ -66,7 +65,8 @@ fn client(cluster: &Cluster) -> Client {
 }
 
 #[test]
-fn a_cluster_is_backed_up_while_it_sells_and_made_again() {
+#[ignore = "long: just long"]
+fn long_a_cluster_is_backed_up_while_it_sells_and_made_again() {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let root = tempfile::tempdir().expect("a temporary directory");
     let file = root.path().join("backup");

@@ -1,13 +1,12 @@
 //! Checks that `docker-compose.yml` uses only options and variables that the binary knows, and that its services fit
 //! together.
 
-mod support;
-
+use crate::support;
+use crate::support::vestibule;
 use saphyr::{LoadableYamlNode, Yaml};
 use serde_json::{Map, Value};
 use std::collections::BTreeSet;
 use std::process::Command;
-use support::vestibule;
 
 /// A document as JSON, with its merge keys (`<<`) resolved.
 fn plain(yaml: &Yaml<'_>) -> Value {
@@ -36,7 +35,7 @@ fn plain(yaml: &Yaml<'_>) -> Value {
 }
 
 fn compose() -> Value {
-    let text = include_str!("../docker-compose.yml");
+    let text = include_str!("../../docker-compose.yml");
     let documents = Yaml::load_from_str(text).expect("it is YAML");
     assert_eq!(documents.len(), 1);
     plain(&documents[0])
@@ -168,7 +167,7 @@ fn the_parts_fit_together() {
             assert_eq!(nodes.split(',').map(str::to_owned).collect::<BTreeSet<_>>(), ids, "{name}");
         }
     }
-    assert!(include_str!("../Dockerfile").contains("ENTRYPOINT [\"/usr/local/bin/vestibule\"]"));
+    assert!(include_str!("../../Dockerfile").contains("ENTRYPOINT [\"/usr/local/bin/vestibule\"]"));
 }
 
 #[test]

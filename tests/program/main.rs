@@ -1,0 +1,18 @@
+//! The real program, in processes of its own. One test program, since each takes long to build.
+
+#[path = "../support/mod.rs"]
+mod support;
+
+mod backup;
+mod cluster;
+mod compose;
+mod demo;
+mod disk_full;
+mod memory;
+mod metrics;
+mod operator;
+mod private;
+mod released_data;
+mod signs;
+mod tls;
+mod verify_data;
