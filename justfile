@@ -4,7 +4,7 @@ default:
     @just --list
 
 # Everything that CI checks, one after the other.
-ci: fmt-check types clippy sim test loom fuzz deny
+ci: fmt-check types unused test long sim loom fuzz guard deny package clippy
 
 # Formats the code.
 fmt:
@@ -20,15 +20,24 @@ types:
 
 # Lints everything; a warning is a failure.
 clippy:
-    cargo clippy --workspace --all-targets --locked -- -D warnings
+    cargo clippy --workspace --all-targets --test bad_days --locked -- -D warnings
+
+# Fails if a crate names a dependency that it does not use.
+unused:
+    cargo machete
 
 # Builds all that is tested, as `test` needs it.
 build:
     cargo test --locked --no-run
 
-# The test command of the README.
+# The test command of the README: what everybody runs before a commit.
 test:
     cargo test --locked
+
+# The tests that take too long for that: bad days in a short form, and those whose names begin with `long_`.
+long:
+    cargo test --locked --test bad_days
+    cargo test --locked --tests -- --ignored long_
 
 # Uses the build of `test`: built alone, the simulator would get other features and new builds of its dependencies.
 # Simulated clusters: first whether a seed is one run byte for byte, then runs with faults, in processes of their own.
@@ -50,7 +59,7 @@ fuzz seconds="15":
     engine/fuzz/run command_decoding {{seconds}}
     engine/fuzz/run row_decoding {{seconds}}
 
-# The bad days of docs/testing.md in full numbers. Some need root. `test` has a short form.
+# The bad days of docs/testing.md in full numbers. Some need root. `long` has a short form.
 bad-days:
     VESTIBULE_BAD_DAYS=full cargo test --locked --test bad_days -- --nocapture
 
@@ -70,6 +79,9 @@ package:
 advisories:
     cargo deny --locked check advisories
 
+# Counts the instructions of four requests, and compares them with the baseline. `just guard --write` renews that.
+guard *options:
+    cargo run --release --locked -q -p vestibule-guard -- {{options}}
 
 # Benchmarks, with their baselines in the same run.
 bench:
