@@ -40,8 +40,3 @@ pub use ground::config::{GatewayConfig, HeavyWork};
 pub use payment::{Charge, ChargeError, NoPayments, PaymentProvider, Refund, RefundError, Sandbox};
 pub use routes::openapi;
 pub use vestibule_api::rights::{Right, Who};
-
-/// Who may use a route.
-pub mod rights {
-    pub use vestibule_api::rights::{Right, Who};
-}
