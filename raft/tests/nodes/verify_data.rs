@@ -56,6 +56,12 @@ async fn fill(path: &Path, snapshot_entries: u64, commands: u128) {
         let reply = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, PATIENCE).await.expect("a reply");
         assert!(reply.0.result.is_ok(), "{reply:?}");
     }
+    // The shards are formed beside all that, and may take longer.
+    let deadline = Instant::now() + PATIENCE;
+    while ![1, 2].iter().all(|&shard| node.state(GroupId(shard)).is_some_and(|state| state.progress().next_index > 0)) {
+        assert!(Instant::now() < deadline, "the shards are not formed");
+        tokio::time::sleep(Duration::from_millis(10)).await;
+    }
     node.shutdown().await.expect("it stops cleanly");
 }
 
