@@ -96,7 +96,7 @@ async fn status(sale: &Sale, showtime: &str) -> Result<()> {
 /// A buyer with a cookie reloads the waiting page.
 async fn page(sale: &Sale, showtime: &str, buyers: &[Buyer]) -> Result<()> {
     let request = |buyer: &Buyer| -> Result<_> {
-        let request = Request::get(&format!("/showtimes/{showtime}"))
+        let request = Request::get(format!("/showtimes/{showtime}"))
             .header("accept", "text/html,application/xhtml+xml,*/*;q=0.8")
             .header("accept-language", "en-GB,en;q=0.9")
             .header("cookie", format!("__Host-session={}", buyer.token));
