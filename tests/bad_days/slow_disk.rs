@@ -2,7 +2,7 @@
 
 use crate::buyers::Crowd;
 use crate::session::Session;
-use crate::support::{Cluster, eventually, vestibule_with_slow_disk};
+use crate::support::{Cluster, vestibule_with_slow_disk};
 use crate::{group_of, often, turn};
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
@@ -110,10 +110,10 @@ fn a_slow_disk_of_one_follower_slows_nobody_and_ends_nobody() {
     let count = count.load(Ordering::SeqCst);
     eprintln!("{count} commands of {LOAD_LEN} bytes in {span:?}, beside the crowd");
     assert!(count * LOAD_LEN > 8 << 20, "{count} commands are no load");
-    // It catches up as soon as the load ends.
-    eventually("the slow node has what the others have", || {
-        cluster.has_reached(slow, &cluster.targets()).then_some(())
-    });
+    // It gets all that the load wrote. It stays some syncs behind the others, since the crowd goes on.
+    let ended = Instant::now();
+    cluster.wait_until_caught_up(slow);
+    eprintln!("the slow node had all of it {:?} later", ended.elapsed());
     crowd.goes_on(20);
     crowd.finish().check(&cluster);
 }
