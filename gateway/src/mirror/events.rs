@@ -24,11 +24,19 @@ pub(crate) struct GroupEvents {
     /// The number of the history, and when it was read.
     history: Mutex<Option<(u64, Instant)>>,
     asking: Flights<(), Option<u64>>,
-    /// The last event of the group itself, and when it was asked for: the feed may lag.
-    reach: Mutex<(Sequence, Option<Instant>)>,
+    reach: Mutex<Reach>,
     /// The last event that the feed has applied to its showtimes.
     applied: watch::Sender<Sequence>,
     holders: Arc<Holders>,
+}
+
+/// The last event of the group itself: the feed may lag.
+#[derive(Default)]
+struct Reach {
+    last: Sequence,
+    asked_at: Option<Instant>,
+    /// Whether the last question is still open, or got no answer.
+    is_unanswered: bool,
 }
 
 impl GroupEvents {
@@ -51,7 +59,7 @@ impl GroupEvents {
 
     /// Call this when the feed has found that another history has begun.
     pub(super) fn begin_history(&self) {
-        *self.reach.lock() = (0, None);
+        *self.reach.lock() = Reach::default();
         self.holders.clear();
     }
 
@@ -86,9 +94,11 @@ impl GroupEvents {
         *self.applied.borrow()
     }
 
-    /// The last event that is known to exist, whether or not the feed has applied it.
-    pub(super) fn last_known(&self) -> Sequence {
-        self.applied().max(self.reach.lock().0)
+    /// The last event that may exist, whether or not the feed has applied it. While the group does not say, a client is
+    /// believed: otherwise it would be shown older seats than it has seen.
+    pub(super) fn last_possible(&self) -> Sequence {
+        let reach = self.reach.lock();
+        if reach.is_unanswered { Sequence::MAX } else { self.applied().max(reach.last) }
     }
 
     /// Finds out whether this event exists in the group, if the feed has not applied it. A sequence that is ahead of
@@ -96,14 +106,15 @@ impl GroupEvents {
     pub(super) async fn look_for(&self, sequence: Sequence) {
         {
             let mut reach = self.reach.lock();
-            let is_fresh = reach.1.is_some_and(|at| at.elapsed() < REACH_AGE_MAX);
-            if sequence <= self.applied().max(reach.0) || is_fresh {
+            let is_fresh = reach.asked_at.is_some_and(|at| at.elapsed() < REACH_AGE_MAX);
+            if sequence <= self.applied().max(reach.last) || is_fresh {
                 return;
             }
-            reach.1 = Some(Instant::now());
+            (reach.asked_at, reach.is_unanswered) = (Some(Instant::now()), true);
         }
-        if let Ok(Some((_, last))) = self.cluster.history(self.group, Consistency::Linearizable).await {
-            self.reach.lock().0 = last;
+        if let Ok(answer) = self.cluster.history(self.group, Consistency::Linearizable).await {
+            let mut reach = self.reach.lock();
+            (reach.last, reach.is_unanswered) = (answer.map_or(reach.last, |(_, last)| last), false);
         }
     }
 

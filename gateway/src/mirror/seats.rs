@@ -265,10 +265,10 @@ impl Seats {
         Rendered { history: self.history, sequence, body: SharedBody::new(text) }
     }
 
-    /// The body that shows what changed after `since`; `None` if that is not known. The feed has applied all events of
-    /// the group up to `applied`, so clients may know sequences up to there from another gateway.
-    pub(crate) fn changes(&self, media: Media, since: Since, applied: Sequence) -> Option<Rendered> {
-        let is_known = since.is_of(self.history) && since.sequence <= applied.max(self.sequence);
+    /// The body that shows what changed after `since`; `None` if that is not known. The group may have events up to
+    /// `last`, so clients may know sequences up to there from another gateway.
+    pub(crate) fn changes(&self, media: Media, since: Since, last: Sequence) -> Option<Rendered> {
+        let is_known = since.is_of(self.history) && since.sequence <= last.max(self.sequence);
         if !is_known || since.sequence < self.changes_after {
             return None;
         }

@@ -275,7 +275,7 @@ impl Showtime {
     pub(crate) fn rendered(&self, media: Media, since: Option<Since>) -> Option<Rendered> {
         let mut followed = self.seats.lock();
         let answered = followed.own_writes.sequence();
-        let last = self.events.last_known();
+        let last = self.events.last_possible();
         let seats = followed.seats.as_mut()?;
         let changed = since.and_then(|since| seats.changes(media, since, last));
         Some(changed.unwrap_or_else(|| {
