@@ -4,8 +4,8 @@ mod directory;
 mod views;
 
 use crate::{
-    Calls, CategoryId, HoldId, Money, OfferId, OrderId, OrderState, OrganisationId, RefundPart, Refusal, SeatId,
-    SeatMap, Sequence, ShowtimeId, TicketNumber, Timestamp, UserId,
+    Calls, CategoryId, HoldId, Money, OfferId, OrderId, OrderState, OrganisationId, RefundPart, Refusal, RequestId,
+    SeatId, SeatMap, Sequence, ShowtimeId, TicketNumber, Timestamp, UserId,
 };
 pub use directory::*;
 use serde::{Deserialize, Serialize};
@@ -137,6 +137,8 @@ pub enum ShardQuery {
     AreaSizes(ShowtimeId),
     /// The seats that were sold through channels, and so have lost their blocks: [`ShardAnswer::Blocks`], one for each channel.
     SoldByChannel(ShowtimeId),
+    /// Whether a request would get a reply that it has had before: [`ShardAnswer::Remembers`].
+    Remembers(RequestId),
 }
 
 /// Which orders are wanted. All conditions must hold.
@@ -237,6 +239,8 @@ pub enum ShardAnswer {
     KeepsPlace(bool),
     /// To [`ShardQuery::AreaSizes`], in the order of the layout.
     AreaSizes(Vec<AreaSize>),
+    /// To [`ShardQuery::Remembers`].
+    Remembers(bool),
 }
 
 /// The sales of a showtime, by the day of the order.

@@ -5,8 +5,8 @@ use super::sender::ClusterCalls;
 use crate::{Consistency, QueryError};
 use vestibule_engine::{
     Belongings, BlockView, BoughtView, Calls, DrawTimes, Entrants, GroupId, HoldAnswer, HoldId, Holder, Inclusion,
-    Money, MoneyUnderWay, OrderFilter, OrderId, Places, PlannedBeacon, RefundPart, Refusal, SalesView, SeatId,
-    Sequence, Shard, ShardAnswer, ShardQuery, ShowtimeId, TicketId, Timestamp, UserId,
+    Money, MoneyUnderWay, OrderFilter, OrderId, Places, PlannedBeacon, RefundPart, Refusal, RequestId, SalesView,
+    SeatId, Sequence, Shard, ShardAnswer, ShardQuery, ShowtimeId, TicketId, Timestamp, UserId,
 };
 
 impl ClusterCalls {
@@ -99,6 +99,12 @@ impl ClusterCalls {
         let query = ShardQuery::CountsAddresses(showtime);
         let answer = self.ask_newer::<Shard>(showtime.group(), &query, Consistency::Linearizable).await?;
         Ok(answer == Some(ShardAnswer::CountsAddresses(true)))
+    }
+
+    /// Whether a group has a reply to this request. A node of an older version does not know the query: then it has none.
+    pub async fn remembers(&self, group: GroupId, request: RequestId) -> Result<bool, CallError> {
+        let answer = self.ask_newer::<Shard>(group, &ShardQuery::Remembers(request), Consistency::Linearizable).await?;
+        Ok(answer == Some(ShardAnswer::Remembers(true)))
     }
 
     /// When a draw closed, and whether it was moved. Nothing is known if a node of an older version answers.

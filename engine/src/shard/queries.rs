@@ -29,6 +29,7 @@ impl Shard {
             ShardQuery::Orders(filter) => return self.find_orders(filter),
             ShardQuery::Sales { showtime, days } => return self.sales(*showtime, days),
             ShardQuery::SoldByChannel(id) => return self.sold_by_channel(*id),
+            &ShardQuery::Remembers(request) => ShardAnswer::Remembers(self.state.remembers(request)),
             ShardQuery::AreaSizes(id) => {
                 ShardAnswer::AreaSizes(of(id).into_iter().flat_map(Showtime::area_sizes).collect())
             }

@@ -90,7 +90,7 @@ impl Desk {
         };
         let user = caller.user;
         let showtime = self.mirror.showtime(id).await?;
-        let choice = self.choice(caller, &showtime, wanted).await?;
+        let choice = self.choice(caller, &showtime, wanted, key).await?;
         let channel = channel.map(Channel::into_name);
         let is_accessible = matches!(&choice, SeatChoice::Best(best) if best.accessible || best.companion);
         let command = ShardCommand::HoldSeats(HoldSeats { showtime: id, user, ticket, channel, choice });
@@ -147,13 +147,22 @@ impl Desk {
     }
 
     /// The seats that a buyer wants, unless they are reserved for others.
-    async fn choice(&self, caller: Caller, showtime: &Showtime, wanted: SeatRequest) -> Result<SeatChoice, Fault> {
+    async fn choice(
+        &self,
+        caller: Caller,
+        showtime: &Showtime,
+        wanted: SeatRequest,
+        key: &IdempotencyKey,
+    ) -> Result<SeatChoice, Fault> {
         let needs_accessible = matches!(wanted, SeatRequest::Seats { accessible: true, .. });
         let choice = wanted.choice(&showtime.layout)?;
         if let SeatChoice::Named(seats) = &choice
             && !needs_accessible
+            && let Err(fault) = self.check_need(caller, showtime, seats).await
+            // They may have been reserved only since. A request that comes again gets its first answer.
+            && !self.cluster.remembers(showtime.group(), key.request(&*self.ids, caller.user)).await?
         {
-            self.check_need(caller, showtime, seats).await?;
+            return Err(fault);
         }
         Ok(choice)
     }
@@ -227,7 +236,7 @@ impl Desk {
         let HeldHere { hold, showtime } = self.see_hold(caller, id).await?;
         let of = |field: &'static str| move |fault: Fault| fault.of_field(field);
         let add = match add {
-            Some(wanted) => Some(self.choice(caller, &showtime, wanted).await.map_err(of("add"))?),
+            Some(wanted) => Some(self.choice(caller, &showtime, wanted, key).await.map_err(of("add"))?),
             None => None,
         };
         let remove = remove.map(|wanted| wanted.choice(&showtime.layout)).transpose().map_err(of("remove"))?;

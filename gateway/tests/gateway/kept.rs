@@ -207,9 +207,12 @@ async fn places_for_wheelchairs_ask_for_a_need_until_a_day_before() {
         change(json!({"accessibleOpensHours": null})).await.expect(StatusCode::OK)["accessibleOpensHours"],
         Value::Null
     );
-    hold(json!({"seats": ["Stalls-A-1"]})).await.expect(StatusCode::CREATED);
+    let bob = world.guest().await;
+    let again = async || world.post(&holds).token(&bob).key("5").json(json!({"seats": ["Stalls-A-1"]})).send().await;
+    let first = again().await.expect(StatusCode::CREATED);
     assert_eq!(change(json!({"accessibleOpensHours": 48})).await.expect(StatusCode::OK)["accessibleOpensHours"], 48);
     assert_eq!(hours().await, 48);
+    assert_eq!(again().await.expect(StatusCode::CREATED)["holdId"], first["holdId"], "a retry gets its first answer");
 
     // The show is on 24 December, 18:30.
     let until = 34 * 24 * 3_600 + 9 * 3_600 + 1_800 - 48 * 3_600;
