@@ -106,7 +106,7 @@ pub const IS_COPY: bool = cfg!(feature = "copied");
 
 /// What to tell whoever wants a bug elsewhere.
 pub const NO_COPY: &str = "this build has no planted bugs. `just mutants` makes a copy that has them, in target/planted: \
-                           its simulator is target/planted/target/debug/vestibule-sim";
+                           its simulator is target/planted/target/release/vestibule-sim";
 
 /// For bugs that carry a number from one piece to another.
 pub static NOTE: AtomicU64 = AtomicU64::new(0);
@@ -151,6 +151,23 @@ mod tests {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
         let broken: Vec<String> = patch::bent_files(&root, &bugs()).into_iter().filter_map(Result::err).collect();
         assert!(broken.is_empty(), "mend these in sim/planted/bugs:\n{}", broken.join("\n"));
+    }
+
+    /// A piece that is no whole expression applies, and then the copy cannot be built.
+    #[test]
+    fn what_bugs_make_of_a_file_is_rust() {
+        use std::io::Write;
+        use std::process::{Command, Stdio};
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        for (file, text) in patch::bent_files(&root, &bugs()).into_iter().flatten() {
+            let mut parser = Command::new("rustfmt");
+            parser.args(["--edition", "2024"]).stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::piped());
+            let Ok(mut parser) = parser.spawn() else { return eprintln!("SKIPPED: no rustfmt; bugs were NOT parsed") };
+            // One that has ended early says why below.
+            let _ = parser.stdin.take().expect("it is piped").write_all(text.as_bytes());
+            let said = String::from_utf8_lossy(&parser.wait_with_output().expect("it ends").stderr).into_owned();
+            assert!(!said.contains("<stdin>:"), "{file}: {said}");
+        }
     }
 
     #[test]

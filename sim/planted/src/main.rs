@@ -73,11 +73,10 @@ fn run_tests(words: &str) -> io::Result<bool> {
 /// Has the simulator of the copy look for its bugs.
 fn run_simulator(arguments: &[String]) -> io::Result<bool> {
     let copy = Copy::make()?;
-    // Built for a test of its package, with the features that `cargo test` has, so that what it depends on is not built anew.
-    if !copy.cargo(&["test", "--no-run", "--test", "sim"]).status()?.success() {
+    if !copy.cargo(&["build", "--release", "-p", "vestibule-sim"]).status()?.success() {
         return Ok(false);
     }
-    let simulator = copy.root.join("target/debug/vestibule-sim");
+    let simulator = copy.root.join("target/release/vestibule-sim");
     Ok(Command::new(simulator).arg("mutants").args(arguments).status()?.success())
 }
 
