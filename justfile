@@ -40,10 +40,12 @@ long:
     cargo test --locked --tests -- --ignored long_
 
 # Uses the build of `test`: built alone, the simulator would get other features and new builds of its dependencies.
-# Simulated clusters: first whether a seed is one run byte for byte, then runs with faults, in processes of their own.
+# Simulated clusters: first whether a seed is one run byte for byte, then runs with faults, then the example.
 sim seeds="60" twice="3": build
     {{env('CARGO_TARGET_DIR', 'target')}}/debug/vestibule-sim meta --seeds {{twice}}
     {{env('CARGO_TARGET_DIR', 'target')}}/debug/vestibule-sim sweep --seeds {{seeds}} --jobs 2 --minutes 7
+    {{env('CARGO_TARGET_DIR', 'target')}}/debug/examples/kiosk run --scenario sim/examples/kiosk.txt
+    KIOSK_FORGETS=1 {{env('CARGO_TARGET_DIR', 'target')}}/debug/examples/kiosk run --scenario sim/examples/kiosk.txt | grep 'FAILED violation: one each'
 
 # Switches on one planted bug after another, in a copy, and demands that the simulator catches it. Not part of `ci`.
 mutants seeds="92":

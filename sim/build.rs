@@ -1,7 +1,8 @@
-//! Compiles the commit's name into the program: a seed replays the same run only with the same build.
+//! Compiles the scenarios into the program, and the commit's name: a seed replays the same run only with the same build.
 
 use std::path::Path;
 use std::process::Command;
+use std::{env, fs, io};
 
 /// The output of a git command; `None` without git or outside a repository.
 fn git(args: &[&str]) -> Option<String> {
@@ -9,7 +10,21 @@ fn git(args: &[&str]) -> Option<String> {
     String::from_utf8(output.stdout).ok().map(|text| text.trim().to_owned())
 }
 
-fn main() {
+/// The list of all scenarios, as Rust.
+fn scenarios() -> io::Result<String> {
+    let mut files = fs::read_dir("scenarios")?.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
+    files.sort();
+    let mut list = String::new();
+    for file in files.iter().filter(|file| file.extension().is_some_and(|extension| extension == "txt")) {
+        let (name, text) = (file.file_stem().unwrap_or_default().to_string_lossy(), fs::read_to_string(file)?);
+        let about = text.lines().map_while(|line| line.strip_prefix('#')).map(str::trim).collect::<Vec<_>>().join(" ");
+        list += &format!("Scenario {{ name: {name:?}, about: {about:?}, text: {text:?} }},\n");
+    }
+    Ok(format!("&[{list}]"))
+}
+
+fn main() -> io::Result<()> {
+    fs::write(Path::new(&env::var_os("OUT_DIR").unwrap_or_default()).join("scenarios.rs"), scenarios()?)?;
     let commit = git(&["describe", "--always", "--dirty", "--exclude=*"]).unwrap_or_else(|| "unknown".to_owned());
     println!("cargo::rustc-env=VESTIBULE_COMMIT={commit}");
     // Run this script again after a commit, and after a change to any source that a run depends on.
@@ -19,4 +34,5 @@ fn main() {
     for path in logs.iter().map(String::as_str).chain(builds).chain(sources).filter(|path| Path::new(path).exists()) {
         println!("cargo::rerun-if-changed={path}");
     }
+    Ok(())
 }

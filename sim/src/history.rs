@@ -231,6 +231,33 @@ impl History {
     }
 }
 
+/// The newest position of each group that one client has been told of. Clones share it.
+#[derive(Clone, Default)]
+pub(crate) struct Heard(Arc<Mutex<BTreeMap<GroupId, u64>>>);
+
+impl Heard {
+    fn lock(&self) -> MutexGuard<'_, BTreeMap<GroupId, u64>> {
+        self.0.lock().expect("no holder of this lock panics")
+    }
+
+    pub(crate) fn note(&self, group: GroupId, position: Position) {
+        let mut heard = self.lock();
+        let index = heard.entry(group).or_default();
+        *index = position.index.max(*index);
+    }
+
+    /// How fresh the answer to a query of this client has to be. The cluster's client promises never to go back behind
+    /// what it has heard, so a call is noted as if it had asked for that.
+    pub(crate) fn owed(&self, group: GroupId, asked: Consistency) -> Consistency {
+        match asked {
+            Consistency::AppliedMin(index) => {
+                Consistency::AppliedMin(index.max(*self.lock().entry(group).or_default()))
+            }
+            Consistency::Linearizable => asked,
+        }
+    }
+}
+
 /// One attempt of a gateway at a request. If it is dropped without an [`end`](Attempt::end), its outcome is unknown:
 /// the client went away, or the gateway died.
 pub struct Attempt {
@@ -300,6 +327,14 @@ mod tests {
             Happening::Answered { call, .. } => format!("{} not done", call.number),
         };
         history.since(0).into_iter().map(tell).collect()
+    }
+
+    #[test]
+    fn a_client_is_owed_what_it_has_heard() {
+        let heard = Heard::default();
+        [7, 3].into_iter().for_each(|index| heard.note(GROUP, Position { term: 1, index }));
+        let owed = |group, index| heard.owed(group, Consistency::AppliedMin(index));
+        assert_eq!([owed(GROUP, 0), owed(GROUP, 9), owed(GroupId(2), 0)], [7, 9, 0].map(Consistency::AppliedMin));
     }
 
     #[test]

@@ -6,21 +6,25 @@
 //!                 └──▶ checkers look at all of it after every step
 //! ```
 //!
+//! To play a service of your own against it, begin with [`Simulation`].
+//!
 //! The modules, from the ground up. Each uses only those before it; a test checks that.
 //!
 //! ```text
 #![doc = include_str!("layers.txt")]
 //! ```
 //!
-//! The binary plays one run per process: some libraries keep counters across runs, and the operating system's clock and
+//! The program plays one run per process: some libraries keep counters across runs, and the operating system's clock and
 //! random numbers are replaced for the whole process. Everything runs in one thread, and heavy work inline. tokio's own
 //! choices are seeded, which needs `--cfg tokio_unstable` (`.cargo/config.toml`). Gateways sign with the keys in
 //! `keys/`, so that a signature depends only on the signed text.
 
 mod books;
 pub mod checkers;
+mod cli;
 pub mod clock;
 pub mod dice;
+mod director;
 pub mod disk;
 pub mod faults;
 pub mod gateway;
@@ -34,13 +38,17 @@ mod names;
 pub mod net;
 pub mod operator;
 pub mod options;
+mod own;
+mod plan;
 pub mod plant;
 pub mod player;
 pub mod power;
 pub mod scan;
 pub mod scenario;
+mod sentence;
 pub mod spawner;
 pub mod store;
+mod story;
 mod tally;
 pub mod trace;
 pub mod upgrade;
@@ -49,3 +57,8 @@ pub mod web;
 mod web_state;
 pub mod workload;
 pub mod world;
+
+pub use checkers::{Checker, Look};
+pub use cli::Simulation;
+pub use own::{HostResult, Site};
+pub use turmoil;

@@ -17,6 +17,19 @@ pub fn address(node: NodeId) -> String {
     format!("{}:{PORT}", host_name(node))
 }
 
+/// The name of a machine of visitors.
+pub(crate) fn visitors_name(number: usize) -> String {
+    format!("visitors-{number}")
+}
+
+/// Whether the simulator calls, or may call, somebody of its own so.
+pub(crate) fn is_taken(name: &str) -> bool {
+    let sorts = ["buyer", "closer", "gateway", "node", "relay", "visitor", "visitors"];
+    let names =
+        ["caretaker", "inspector", "offender", "operator", "organiser", "promoter", "registrar", "sink", "world"];
+    name == PROVIDER || names.contains(&name) || name.split_once('-').is_some_and(|(sort, _)| sorts.contains(&sort))
+}
+
 /// The name of a gateway's machine.
 pub fn gateway_name(number: usize) -> String {
     format!("gateway-{number}")

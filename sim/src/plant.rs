@@ -1,6 +1,8 @@
 //! The machines of a run and the network between them: what faults act on.
 
 mod effects;
+mod hosts;
+mod judge;
 #[cfg(test)]
 mod tests;
 
@@ -8,7 +10,7 @@ pub use effects::{Effect, FAR_CLOCK};
 
 use crate::dice::Dice;
 use crate::gateway::Gateway;
-use crate::host::{Ended, Machine, Standing};
+use crate::host::{Machine, Standing};
 use crate::kind::Kind;
 use crate::names::{address, gateway_name, host_name};
 use crate::operator::{OPERATOR, Operator};
@@ -21,7 +23,6 @@ use crate::web;
 use crate::workload::Shop;
 use futures::FutureExt;
 use std::collections::{BTreeMap, BTreeSet};
-use std::io;
 use std::rc::Rc;
 use std::time::{Duration, SystemTime};
 use vestibule_engine::{
@@ -59,6 +60,10 @@ pub struct Plant {
     /// Visitors' machines whose links to the gateways may break. The first machine is spared: from there, the offender
     /// measures how soon gateways serve others.
     pub visitors: Vec<String>,
+    /// Hosts that a scenario or a program has added.
+    added: Vec<String>,
+    /// Those of them that faults may kill.
+    pub(crate) services: Vec<String>,
     /// The cluster's operator.
     pub operator: Rc<Operator>,
     /// Counts the faults that took effect.
@@ -74,38 +79,6 @@ pub struct Plant {
     held: BTreeSet<(String, String)>,
     /// See [`Self::take_loss`].
     losses: Vec<String>,
-}
-
-/// How long a node may stay unsettled before an operator has it accept its log as it is.
-const DOUBT_PATIENCE: Duration = Duration::from_secs(20);
-/// How long a node may take to end after the first error of a device.
-const FAILURE_PATIENCE: Duration = Duration::from_secs(1);
-/// Phrases in the reasons for which any node may end.
-const EXCUSES: [&str; 4] = [
-    // The node cannot read its checkpoints, and must not go on without them.
-    "it cannot start: the checkpoints cannot be read, and may be good: \
-     the checkpoints cannot be used until they are made anew",
-    "it cannot start: the checkpoints cannot be read, and may be good: no storage space",
-    "the device failed",
-    "the power is gone",
-];
-/// Phrases in the reasons for which a node may end that is being added or removed, or does not belong to the cluster.
-const FAREWELLS: [&str; 4] =
-    ["was removed from the cluster", "is registered with other data", "refuses to register", "is older than it was"];
-
-/// Whether a flipped bit of the manifest may be the reason. The node then uses the older slot, which may lack the
-/// newest segment, or list segments that were dropped since.
-fn speaks_of_manifest(reason: &str) -> bool {
-    let is_missing = reason.starts_with("it cannot start: segment ") && reason.ends_with(" is missing");
-    is_missing
-        || ["the log is damaged in manifest at", "the manifest does not list"]
-            .iter()
-            .any(|words| reason.contains(words))
-}
-
-/// The text of a full disk's error.
-fn no_room_words() -> String {
-    io::Error::from(io::ErrorKind::StorageFull).to_string()
 }
 
 impl Plant {
@@ -184,6 +157,8 @@ impl Plant {
             gateway_stops: Vec::new(),
             web: shop.web.clone(),
             visitors: (2..=options.web.hosts).map(web::host::host_name).collect(),
+            added: Vec::new(),
+            services: Vec::new(),
             operator,
             tally,
             down: BTreeSet::new(),
@@ -192,11 +167,10 @@ impl Plant {
             held: BTreeSet::new(),
             losses: Vec::new(),
         };
-        for machine in plant.machines.values() {
+        for machine in plant.machines.clone().values() {
             machine.clock.set_skew(plant.skew(machine.id));
             if machine.standing.get() == Standing::Spare {
-                plant.down.insert(host_name(machine.id));
-                plant.sim.crash(host_name(machine.id).as_str());
+                plant.kill_host(&host_name(machine.id));
             }
         }
         trace::leave_host();
@@ -272,74 +246,6 @@ impl Plant {
             }
         }
         Ok(down)
-    }
-
-    /// Whether a node has been unsettled for too long: the nodes that could tell what its log has lost are gone.
-    fn waits_in_vain(&self, machine: &Machine) -> bool {
-        let now = self.elapsed();
-        let is_in_doubt = machine.node().is_some_and(|node| node.is_in_doubt());
-        let since = is_in_doubt.then(|| machine.unsettled_since.get().unwrap_or(now));
-        machine.unsettled_since.set(since);
-        since.is_some_and(|since| now > since + DOUBT_PATIENCE)
-    }
-
-    /// Reports a node that keeps running after an operation of its devices failed. It has to end at the first error.
-    fn runs_on(&self, machine: &Machine) -> Option<String> {
-        if machine.node().is_none() || !machine.power.has_failed() {
-            machine.failed_since.set(None);
-            return None;
-        }
-        let now = self.elapsed();
-        let since = machine.failed_since.get().unwrap_or(now);
-        machine.failed_since.set(Some(since));
-        (now > since + FAILURE_PATIENCE)
-            .then(|| format!("node {} has kept running for {:?} on a failed device", machine.id, now - since))
-    }
-
-    /// Whether a node whose process ended is to be started again. Reports an end without a good reason. Good reasons
-    /// are a failed device, damage, and that the node does not belong to the cluster; a full disk or a slow operation
-    /// is none.
-    fn judge(&mut self, machine: &Machine, ended: &Ended) -> Option<NodeId> {
-        if !ended.names_damage && !self.excuses(machine, &ended.reason) {
-            self.losses.push(format!("node {} ended without need: {}", machine.id, ended.reason));
-        }
-        if ended.names_damage {
-            let has_rotten_manifest = machine.has_rotten_manifest.replace(false);
-            if machine.is_rotten.replace(false) {
-                self.tally.happened(Kind::LogRot);
-            } else if !has_rotten_manifest || !speaks_of_manifest(&ended.reason) {
-                self.losses.push(format!("node {} finds damage that no fault explains: {}", machine.id, ended.reason));
-            }
-        }
-        let is_refused = machine.standing.get() == Standing::Lost && ended.reason.contains("under a new id");
-        if is_refused {
-            let is_old = ended.reason.contains("is older than it was");
-            self.tally.happened(if is_old { Kind::OldCopy } else { Kind::DiskLoss });
-        }
-        if ended.names_damage || is_refused {
-            machine.standing.set(Standing::Retired);
-            self.replace(machine.id);
-            return None;
-        }
-        // A removed node is started once more, and has to be refused.
-        let comes_again = machine.standing.get() != Standing::Retired || !machine.has_returned.replace(true);
-        comes_again.then_some(machine.id)
-    }
-
-    /// Whether a node may end for this reason.
-    fn excuses(&self, machine: &Machine, reason: &str) -> bool {
-        let says = |words: &[&str]| words.iter().any(|words| reason.contains(words));
-        if let Some(error) = reason.strip_prefix("it was asked to stop") {
-            let was_full = says(&["the disk was full", &no_room_words()]);
-            return error.is_empty() || machine.power.has_failed() || was_full || says(&EXCUSES);
-        }
-        // A received snapshot cannot be installed because the disk has become full since. Raft may neither go on
-        // without it nor report it as installed.
-        let has_no_room = reason.contains("when Write Snapshot")
-            && (reason.ends_with(&no_room_words())
-                || reason.contains("the checkpoints cannot be used until they are made anew"));
-        let is_here_to_stay = machine.standing.get() == Standing::Member && !self.operator.moves(machine.id);
-        has_no_room || says(&EXCUSES) || !is_here_to_stay && says(&FAREWELLS)
     }
 
     /// Has the operator replace a node that does not come back with a spare one.
@@ -420,6 +326,12 @@ impl Plant {
     /// All groups that a member hosts.
     pub fn groups(&self) -> BTreeSet<GroupId> {
         self.members().into_iter().filter_map(|id| self.machines[&id].node()).flat_map(|node| node.hosted()).collect()
+    }
+
+    /// The node that leads a group in the highest term, as far as it knows, and that term.
+    pub(crate) fn leader(&self, group: GroupId) -> Option<(NodeId, u64)> {
+        let leaders = self.views(group).into_iter().filter(|(_, view)| view.is_leader);
+        leaders.map(|(node, view)| (node, view.term)).max_by_key(|&(node, term)| (term, node))
     }
 
     /// The highest term of each group that any member knows.
@@ -528,7 +440,7 @@ impl Plant {
     pub fn names(&self) -> Vec<String> {
         let gateways = self.gateways.iter().map(|gateway| gateway_name(gateway.number));
         let machines = self.machines.values().filter(|machine| machine.standing.get() != Standing::Spare);
-        machines.map(|machine| host_name(machine.id)).chain(gateways).collect()
+        machines.map(|machine| host_name(machine.id)).chain(gateways).chain(self.added.iter().cloned()).collect()
     }
 
     /// Whether something runs on a machine.
@@ -545,12 +457,11 @@ impl Plant {
     /// connections.
     pub fn kill(&mut self, node: NodeId) {
         let name = host_name(node);
-        if !self.down.insert(name.clone()) {
+        if !self.is_up(&name) {
             return;
         }
         self.machines[&node].forget_node();
-        self.sim.crash(name.as_str());
-        trace::leave_host();
+        self.kill_host(&name);
         self.machines[&node].store.settle();
     }
 
@@ -578,26 +489,17 @@ impl Plant {
     fn everything(&self) -> Vec<String> {
         let gateways = self.gateways.iter().map(|gateway| gateway_name(gateway.number));
         let machines = self.machines.keys().map(|node| host_name(*node));
-        machines.chain(gateways).chain([OPERATOR.to_owned()]).collect()
+        machines.chain(gateways).chain(self.added.iter().cloned()).chain([OPERATOR.to_owned()]).collect()
     }
 
     /// Starts the node of a machine on which none runs.
     pub fn boot(&mut self, node: NodeId) {
-        let name = host_name(node);
-        if self.down.remove(&name) {
-            self.note(format!("{name} starts"));
-            self.sim.bounce(name.as_str());
-            trace::leave_host();
-        }
+        self.boot_host(&host_name(node));
     }
 
     /// Kills a gateway, with the buyers on its machine.
     pub fn kill_gateway(&mut self, number: usize) {
-        let name = gateway_name(number);
-        if self.down.insert(name.clone()) {
-            self.sim.crash(name.as_str());
-            trace::leave_host();
-        }
+        self.kill_host(&gateway_name(number));
     }
 
     /// Asks a gateway to stop, as a signal does.
@@ -633,15 +535,11 @@ impl Plant {
         for number in 1..=self.gateways.len() {
             self.boot_gateway(number);
         }
+        self.services.clone().iter().for_each(|service| self.boot_host(service));
     }
 
     /// Starts a gateway again.
     pub fn boot_gateway(&mut self, number: usize) {
-        let name = gateway_name(number);
-        if self.down.remove(&name) {
-            self.note(format!("{name} starts"));
-            self.sim.bounce(name.as_str());
-            trace::leave_host();
-        }
+        self.boot_host(&gateway_name(number));
     }
 }

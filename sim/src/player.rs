@@ -27,6 +27,12 @@ pub struct AppliedEntry {
     pub body: EntryBody,
 }
 
+/// Whether a run takes digests and audits of the state after this entry. Both read the whole state, so they would take
+/// most of the time if they came after every entry. What is wrong in a state stays wrong, and is found at the next one.
+pub fn is_examined(index: u64) -> bool {
+    index.is_multiple_of(16)
+}
+
 /// What one command did.
 #[derive(Debug, Clone)]
 pub struct Told {
@@ -55,9 +61,9 @@ pub struct Played {
     pub due: Vec<EventRecord>,
     /// Its commands, in order.
     pub commands: Vec<Told>,
-    /// The digest of the state after it.
+    /// The digest of the state after it. Zeroes where a run takes none: see [`is_examined`].
     pub digest: [u8; 32],
-    /// The result of the state machine's own audit after it.
+    /// The result of the state machine's own audit after it, where the state [`is_examined`].
     pub audit: Result<(), String>,
 }
 
@@ -73,6 +79,7 @@ trait Machine {
     fn digest(&self) -> [u8; 32];
     fn audit(&self) -> Result<(), String>;
     fn reloaded(&self) -> Result<[u8; 32], String>;
+    fn next_due(&self) -> Option<Timestamp>;
 }
 
 struct Typed<M: StateMachine, N: Model<Command = M::Command>> {
@@ -170,6 +177,10 @@ impl<M: StateMachine, N: Model<Command = M::Command>> Machine for Typed<M, N> {
         again.audit()?;
         Ok(again.digest())
     }
+
+    fn next_due(&self) -> Option<Timestamp> {
+        self.machine.next_due()
+    }
 }
 
 struct Group {
@@ -196,9 +207,21 @@ impl Group {
 #[derive(Default)]
 pub struct Player {
     groups: BTreeMap<GroupId, Group>,
+    /// Whether it takes digests and audits only where [`is_examined`] says so.
+    is_sparing: bool,
 }
 
 impl Player {
+    /// A player for a whole run.
+    pub(crate) fn sparing() -> Self {
+        Self { is_sparing: true, ..Self::default() }
+    }
+
+    /// When the next thing falls due in each group.
+    pub(crate) fn due(&self) -> BTreeMap<GroupId, Timestamp> {
+        self.groups.iter().filter_map(|(id, group)| Some((*id, group.machine.next_due()?))).collect()
+    }
+
     /// Plays these entries in order. An entry waits for those before it.
     pub fn play(&mut self, applied: &[AppliedEntry]) -> Result<Vec<Played>, String> {
         let mut all = Vec::new();
@@ -217,7 +240,10 @@ impl Player {
                     }
                     _ => (None, Vec::new(), Vec::new()),
                 };
-                let (digest, audit) = (group.machine.digest(), group.machine.audit());
+                let (digest, audit) = match !self.is_sparing || is_examined(position.index) {
+                    true => (group.machine.digest(), group.machine.audit()),
+                    false => ([0; 32], Ok(())),
+                };
                 all.push(Played { group: id, position, at, due, commands, digest, audit });
             }
         }
@@ -230,6 +256,7 @@ impl Player {
             if let Some((index, _)) = group.ahead.first_key_value() {
                 return Err(format!("{id}: entry {index} was applied, but entry {} was never seen", group.next));
             }
+            group.machine.audit().map_err(|what| format!("{id} after its last entry: {what}"))?;
             if group.machine.reloaded()? != group.machine.digest() {
                 return Err(format!("{id}: the state reloaded from its own rows differs"));
             }

@@ -4,6 +4,7 @@
 
 use sha2::{Digest, Sha256};
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
@@ -11,6 +12,7 @@ use tracing::field::{Field, Visit};
 use tracing::{Event, Level, Subscriber};
 use tracing_subscriber::Layer;
 use tracing_subscriber::layer::Context;
+use vestibule_engine::GroupId;
 
 /// A line of the trace.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -29,6 +31,21 @@ impl std::fmt::Display for Line {
     }
 }
 
+/// What a line means, for those who draw or filter a run.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Mark {
+    /// A fault begins on these machines; on the whole cluster if it names none. One that `lasts` has an end.
+    Fault { number: usize, hosts: Vec<String>, sentence: String, lasts: bool },
+    /// It ends.
+    Over { number: usize, hosts: Vec<String> },
+    /// A process starts, or is gone.
+    Runs { host: String, is_up: bool },
+    /// The node of the line begins or ceases to lead a group.
+    Leads { group: GroupId, leads: bool },
+    /// A stage of the run begins.
+    Stage(&'static str),
+}
+
 /// The trace of a run. Clones share it.
 #[derive(Clone, Default)]
 pub struct Trace {
@@ -39,6 +56,10 @@ pub struct Trace {
 struct Inner {
     now: Duration,
     lines: Vec<Line>,
+    /// By the index of their lines.
+    marks: BTreeMap<usize, Mark>,
+    /// The faults that the seed drew, as a scenario writes them, with their times in the sale.
+    drawn: Vec<(Duration, String)>,
     /// Over all bytes that were read from the network, in order.
     wire: u32,
     wire_bytes: u64,
@@ -63,6 +84,40 @@ impl Trace {
     pub fn note(&self, host: impl Into<String>, what: impl Into<String>) {
         let line = Line { at: self.now(), host: host.into(), what: what.into() };
         self.lock().lines.push(line);
+    }
+
+    /// Adds a line, and what it means.
+    pub(crate) fn mark(&self, host: impl Into<String>, what: impl Into<String>, mark: Mark) {
+        self.note(host, what);
+        let mut inner = self.lock();
+        let last = inner.lines.len() - 1;
+        inner.marks.insert(last, mark);
+    }
+
+    /// What lines mean, by their indexes.
+    pub(crate) fn marks(&self) -> BTreeMap<usize, Mark> {
+        self.lock().marks.clone()
+    }
+
+    /// When a stage began, if it has.
+    pub(crate) fn beginning_of(&self, stage: &'static str) -> Option<Duration> {
+        let inner = self.lock();
+        inner.marks.iter().find(|(_, mark)| **mark == Mark::Stage(stage)).map(|(index, _)| inner.lines[*index].at)
+    }
+
+    /// Notes a fault that the seed drew.
+    pub(crate) fn note_drawn(&self, at: Duration, sentence: String) {
+        self.lock().drawn.push((at, sentence));
+    }
+
+    /// The faults that the seed drew.
+    pub(crate) fn drawn(&self) -> Vec<(Duration, String)> {
+        self.lock().drawn.clone()
+    }
+
+    /// The time of the last step that is complete. Unlike [`Self::now`] it can be asked while a host panics.
+    pub(crate) fn last_step(&self) -> Duration {
+        self.lock().now
     }
 
     /// Adds bytes that came from the network.

@@ -6,6 +6,7 @@ mod driver;
 mod office;
 mod organiser;
 mod scripts;
+mod simulator;
 #[path = "../support/mod.rs"]
 mod support;
 

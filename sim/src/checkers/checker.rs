@@ -1,8 +1,9 @@
 //! What every checker does, and what several of them need.
 
 use super::look::Look;
+use crate::history::Ask;
 use crate::moment::Moment;
-use vestibule_engine::{OrderId, OrderPart, SeatId, ShardCommand};
+use vestibule_engine::{Event, HoldId, OrderId, OrderPart, SeatId, ShardCommand};
 
 /// Watches one invariant.
 pub trait Checker {
@@ -22,6 +23,17 @@ pub trait Checker {
     fn finish(&mut self, _last: &Look) -> Result<(), String> {
         Ok(())
     }
+}
+
+/// The holds that ended in this step because the organiser took an early opening back. No buyer is told of that.
+pub(super) fn undone(look: &Look) -> impl Iterator<Item = HoldId> {
+    let commands = look.played.iter().flat_map(|played| &played.commands);
+    let undoing =
+        commands.filter(|told| matches!(&told.ask, Ask::Shard(ask) if matches!(**ask, ShardCommand::AwaitOpening(_))));
+    undoing.flat_map(|told| &told.events).filter_map(|record| match record.event {
+        Event::HoldReleased { hold, .. } => Some(hold),
+        _ => None,
+    })
 }
 
 /// The order whose places a command takes back, and the seats if it names them.

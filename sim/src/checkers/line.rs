@@ -267,6 +267,8 @@ impl Line {
                 back.is_back = true;
             }
             Event::CallsUndone { tickets } => {
+                // They do not count against the rate of the next opening.
+                self.calls.clear();
                 for &number in tickets {
                     let called = [TicketState::Called, TicketState::Shopping];
                     self.step(number, &called, TicketState::Waiting)?.is_back = true;

@@ -381,6 +381,9 @@ impl Linearizable {
                         has.extend(hold.places.seats.iter().copied());
                     } else if let Some(SeatChoice::Named(seats)) = &ask.add {
                         has.extend(seats.iter().copied());
+                    } else if let Some(SeatChoice::Best(_)) = &ask.add {
+                        // Any seat that the hold is known to have had may have come by this call.
+                        put(hold.showtime, &mut hold.seats.iter().copied(), maybe(Effect::Have(ask.hold)));
                     }
                     put(hold.showtime, &mut back.difference(&has).copied(), certain(Effect::Free(ask.hold)));
                     put(hold.showtime, &mut has.into_iter(), certain(Effect::Have(ask.hold)));

@@ -4,6 +4,8 @@
 //! equal. To add one, write a file with a type that implements [`Checker`], name it in [`all`], and test there, with
 //! looks from `stage`, that it notices.
 //!
+//! The checkers in `timely` are also told since when all has been well.
+//!
 //! A checker that trusts what it checks finds nothing. Take facts from clients or from several replicas, not from the
 //! one that claims them. A call that is `Unknown` may have been done, and one gateway may be behind another.
 
@@ -40,6 +42,7 @@ pub mod replica;
 pub mod seats;
 pub mod served;
 pub mod tickets;
+pub(crate) mod timely;
 pub mod views;
 pub mod waitlist;
 
@@ -49,6 +52,6 @@ mod stage;
 pub use crate::history::Sent;
 pub use crate::player::AppliedEntry;
 pub use checker::Checker;
-use checker::taken_back;
+use checker::{taken_back, undone};
 pub use look::{Look, NodeLook, StateDigest};
 pub use panel::{Panel, Violation, all, finish, observe};

@@ -4,10 +4,10 @@
 //! deadline. When the other hold was made, at the latest, follows from its own deadline: if that was before the first
 //! one's deadline, both existed at once. A seat that was paid for counts for good, unless somebody asked for a refund.
 
-use super::{Checker, Look};
+use super::{Checker, Look, undone};
 use crate::history::{Ask, Happening};
 use crate::visits::{Deed, Event, HoldSeen, Said};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use vestibule_client::OrderState;
 use vestibule_engine::{HoldId, Millis, OrderId, SeatId, ShardCommand, ShowtimeId, Timestamp, UserId};
@@ -33,6 +33,8 @@ struct Claim {
 pub struct OneHolder {
     claims: BTreeMap<HoldId, Claim>,
     holds: BTreeMap<OrderId, HoldId>,
+    /// Holds that ended because an opening was taken back.
+    undone: BTreeSet<HoldId>,
     /// When a key was first used.
     keys: BTreeMap<(Option<UserId>, String), Duration>,
     /// The shortest lifetime of holds that a showtime ever had.
@@ -96,7 +98,7 @@ impl OneHolder {
         let made_at = Timestamp(later.hold.expires_at.0.saturating_sub(ttl.0));
         let was_held =
             earlier.open_from.is_none_or(|from| from > later.heard) && ttl.0 > 0 && made_at < earlier.hold.expires_at;
-        was_sold || was_held
+        was_sold || was_held && !self.undone.contains(&earlier.hold.hold)
     }
 }
 
@@ -106,6 +108,7 @@ impl Checker for OneHolder {
     }
 
     fn observe(&mut self, look: &Look) -> Result<(), String> {
+        self.undone.extend(undone(look));
         for happening in &look.happenings {
             let Happening::Called(call) = happening else { continue };
             let Ask::Shard(command) = &call.ask else { continue };

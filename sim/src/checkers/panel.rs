@@ -9,6 +9,8 @@ use super::{
 };
 use crate::moment::Moment;
 use crate::player::Player;
+use std::collections::BTreeMap;
+use vestibule_engine::{GroupId, Timestamp};
 
 /// An invariant that does not hold.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -28,6 +30,16 @@ pub struct Panel {
 }
 
 impl Panel {
+    /// Adds checkers, which look after those that it has.
+    pub(crate) fn add(&mut self, checkers: Vec<Box<dyn Checker>>) {
+        self.checkers.extend(checkers);
+    }
+
+    /// When the next thing falls due in each group, by a replay of its log.
+    pub(crate) fn due(&self) -> BTreeMap<GroupId, Timestamp> {
+        self.player.due()
+    }
+
     /// The moments that its checkers have seen since they were asked last.
     pub fn take_moments(&mut self) -> impl Iterator<Item = Moment> {
         self.checkers.iter_mut().flat_map(|checker| checker.take_moments())
@@ -68,7 +80,7 @@ pub fn all() -> Panel {
         Box::new(provider::Provider::default()),
         Box::new(paid_once::PaidOnce::default()),
     ];
-    Panel { player: Player::default(), checkers }
+    Panel { player: Player::sparing(), checkers }
 }
 
 /// Shows a look to all checkers. Returns the first violation.

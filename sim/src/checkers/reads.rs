@@ -1,5 +1,7 @@
 //! A linearizable read is at least as new as every reply that any client had got when the read began. Any other read is
-//! at least as new as it asked for. Every read, of a shard or of the directory, shows what a replay of the log gives at
+//! at least as new as it asked for, and as all that its own client had heard: clients note the higher of both.
+//!
+//! Every read, of a shard or of the directory, shows what a replay of the log gives at
 //! the position that the read names. If something was long overdue there, no leader had kept it, and the read shows that it
 //! goes on.
 

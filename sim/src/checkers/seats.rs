@@ -1,10 +1,11 @@
-//! A seat has at most one owner at a time. This is checked with what clients were told, and with nothing else.
+//! A seat has at most one owner at a time. This is checked with what clients were told. The log only says which
+//! holds ended because an opening was taken back.
 //!
 //! Holds, orders and their ends are known from replies alone. If a call may free seats, they count as free from its
 //! beginning on, whatever its outcome. Replies of one group are ordered by their positions. Deadlines are in log time,
 //! which replies carry.
 
-use super::{Checker, Look, taken_back};
+use super::{Checker, Look, taken_back, undone};
 use crate::history::{Answer, Ask, Call, Happening};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
@@ -156,6 +157,7 @@ impl Checker for Seats {
     }
 
     fn observe(&mut self, look: &Look) -> Result<(), String> {
+        self.freed.extend(undone(look));
         for happening in &look.happenings {
             match happening {
                 Happening::Called(call) => self.note_call(call),

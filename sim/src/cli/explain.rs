@@ -1,24 +1,30 @@
-//! `vestibule-sim explain`: what happened in a run, a line an event.
+//! `vestibule-sim explain`: what happened in a run, a line an event or as a page.
 
-use super::play;
+use super::play::{Planting, Program, Which};
+use super::process::{commit, typed};
+use crate::story::page::{self, Heading};
+use crate::story::{Telling, brief};
+use crate::trace::{Line, Mark, Trace};
 use std::collections::BTreeMap;
+use std::path::PathBuf;
 use std::process::ExitCode;
-use vestibule_sim::trace::{Line, Trace};
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
-    /// The seed of the run.
-    #[arg(required_unless_present = "scenario")]
-    seed: Option<u64>,
-    /// A scenario instead of a seed. `run --scenario list` lists them.
-    #[arg(long, conflicts_with = "seed")]
-    scenario: Option<String>,
-    /// Shows only hosts whose names begin with this. Can be given several times.
+    #[command(flatten)]
+    which: Which,
+    /// Writes a page instead, which needs nothing but a browser.
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["host", "with", "story", "verbatim"])]
+    html: Option<PathBuf>,
+    /// Shows only hosts whose names begin with this, and the faults that concern them. Can be given several times.
     #[arg(long)]
     host: Vec<String>,
     /// Shows only lines that contain this text, as printed.
     #[arg(long)]
     with: Option<String>,
+    /// Shows only the story of an order, a hold or a ticket, such as 'Order(g1.4)'.
+    #[arg(long, value_name = "ID")]
+    story: Option<String>,
     /// Cuts lines after this many characters; 0 for never.
     #[arg(long, default_value_t = 180)]
     width: usize,
@@ -26,53 +32,47 @@ pub(crate) struct Args {
     #[arg(long)]
     verbatim: bool,
     #[command(flatten)]
-    planting: play::Planting,
+    planting: Planting,
 }
 
-pub(crate) fn main(args: &Args) -> ExitCode {
-    let options = match play::options(args.seed, args.scenario.as_deref()) {
-        Ok(options) => options,
-        Err(error) => {
-            eprintln!("{error}");
-            return ExitCode::FAILURE;
-        }
+pub(super) fn main(args: &Args, program: Program) -> Result<ExitCode, String> {
+    args.planting.apply()?;
+    let run = program.choose(args.which.seed, args.which.scenario.as_deref())?;
+    let summary = if let Some(file) = args.html.clone() {
+        let heading = Heading {
+            name: run.name.clone(),
+            about: run.script.about.clone(),
+            options: format!("{}\n\n{}", run.script, run.plan.options),
+            commit: commit(),
+            replay: typed(&run.command("run")),
+        };
+        let cannot = move |error: &dyn std::error::Error, file: &PathBuf| format!("{}: {error}", file.display());
+        // Before the run, so that nobody waits for it in vain.
+        std::fs::write(&file, "").map_err(|error| cannot(&error, &file))?;
+        program.play(run, move |trace, failure| {
+            let page = page::of_run(&heading, trace, failure).map_err(|error| cannot(&error, &file))?;
+            std::fs::write(&file, page).map_err(|error| cannot(&error, &file))?;
+            say!("the page is in {}", file.display());
+            Ok(())
+        })?
+    } else {
+        say!("{}", run.plan.options);
+        let Args { host, with, story, width, verbatim, .. } = args;
+        let teller = Teller {
+            hosts: host.clone(),
+            with: with.clone(),
+            width: *width,
+            is_verbatim: *verbatim,
+            said: BTreeMap::new(),
+        };
+        let story = story.as_deref().map(brief);
+        program.play(run, move |trace, _| teller.clone().show(trace, story.as_deref()))?
     };
-    // The command to replay the run names the bug.
-    if let Err(error) = args.planting.apply() {
-        eprintln!("{error}");
-        return ExitCode::FAILURE;
-    }
-    let replay = play::replay_of(&options);
-    say!("{options}");
-    let trace = Trace::default();
-    let teller = || Teller {
-        hosts: args.host.clone(),
-        with: args.with.clone(),
-        width: args.width,
-        is_verbatim: args.verbatim,
-        said: BTreeMap::new(),
-    };
-    // Show the trace after a panic too: its last lines matter most then.
-    let at_fall = std::sync::Mutex::new(teller());
-    let outcome = play::here(options, &trace, move |trace| {
-        if let Ok(mut teller) = at_fall.lock() {
-            teller.show(trace);
-        }
-    });
-    teller().show(&trace);
-    match outcome {
-        Ok(_) => {
-            say!("passed");
-            ExitCode::SUCCESS
-        }
-        Err(failure) => {
-            play::tell_failure(&replay, failure);
-            ExitCode::FAILURE
-        }
-    }
+    Ok(summary.inspect(|_| say!("passed")).map_or(ExitCode::FAILURE, |_| ExitCode::SUCCESS))
 }
 
 /// Makes lines of a trace readable.
+#[derive(Clone)]
 struct Teller {
     hosts: Vec<String>,
     with: Option<String>,
@@ -83,23 +83,40 @@ struct Teller {
 }
 
 impl Teller {
-    fn show(&mut self, trace: &Trace) {
-        for line in trace.lines() {
-            self.tell(line).iter().for_each(|line| say!("{line}"));
+    fn show(&mut self, trace: &Trace, story: Option<&str>) -> Result<(), String> {
+        let (Telling { lines, stories }, marks) = (Telling::new(trace.lines()), trace.marks());
+        let story = story.map(|id| stories.get(id).ok_or_else(|| format!("no order, hold or ticket is called {id}")));
+        let story = story.transpose()?;
+        for (index, line) in (if self.is_verbatim { trace.lines() } else { lines }).into_iter().enumerate() {
+            if self.concerns(&line, marks.get(&index)) && story.is_none_or(|story| story.contains(&index)) {
+                self.tell(line).iter().for_each(|line| say!("{line}"));
+            }
         }
-        let rest: Vec<_> = self.said.iter().filter(|(_, (_, more))| *more > 0).collect();
-        rest.iter().for_each(|(host, (what, more))| say!("at the end {host} repeated {more} times: {what}"));
+        let rest = self.said.iter().filter(|(_, (_, more))| *more > 0);
+        rest.for_each(|(host, (what, more))| say!("at the end {host} repeated {more} times: {what}"));
+        Ok(())
+    }
+
+    /// Whether a line is of a chosen host, or tells of a fault that concerns one.
+    fn concerns(&self, line: &Line, mark: Option<&Mark>) -> bool {
+        let is_chosen = |name: &String| self.hosts.iter().any(|host| name.starts_with(host));
+        self.hosts.is_empty()
+            || is_chosen(&line.host)
+            || match mark {
+                // What happens to one machine and all the others concerns everybody.
+                Some(Mark::Fault { hosts, .. } | Mark::Over { hosts, .. }) => {
+                    hosts.is_empty() || hosts.iter().any(is_chosen) || line.what.contains("the others")
+                }
+                Some(Mark::Runs { host, .. }) => is_chosen(host),
+                Some(Mark::Stage(_)) => true,
+                Some(Mark::Leads { .. }) => false,
+                None => line.host == "world" && self.hosts.iter().any(|host| line.what.contains(host)),
+            }
     }
 
     /// What to print for a line: nothing if the host only repeats its last one. The number of repetitions is printed
     /// before the host's next line.
-    fn tell(&mut self, mut line: Line) -> Vec<String> {
-        if !self.hosts.is_empty() && !self.hosts.iter().any(|host| line.host.starts_with(host)) {
-            return Vec::new();
-        }
-        if !self.is_verbatim {
-            line.what = brief(&line.what);
-        }
+    fn tell(&mut self, line: Line) -> Vec<String> {
         if self.with.as_ref().is_some_and(|with| !line.what.contains(with)) {
             return Vec::new();
         }
@@ -129,56 +146,35 @@ impl Teller {
     }
 }
 
-/// The text with short ids: `HoldId(281474976710843)`, number 187 of group 1, is `Hold(g1.187)`, and long random ids
-/// are cut to their last digits.
-fn brief(text: &str) -> String {
-    const COUNTER_BITS: u32 = 48;
-    let (mut out, mut rest) = (String::with_capacity(text.len()), text);
-    while let Some(at) = rest.find("Id(") {
-        let (before, tail) = (&rest[..at], &rest[at + 3..]);
-        let len = tail.find(|c: char| !c.is_ascii_digit()).unwrap_or(tail.len());
-        let id = tail[..len].parse::<u128>().ok().filter(|_| tail[len..].starts_with(')'));
-        out.push_str(before);
-        match id {
-            Some(id) if id >> COUNTER_BITS == 0 => out.push_str(&format!("({id})")),
-            Some(id) if id >> 64 == 0 && !before.ends_with("Payment") => {
-                out.push_str(&format!("(g{}.{})", id >> COUNTER_BITS, id & ((1 << COUNTER_BITS) - 1)));
-            }
-            Some(id) => out.push_str(&format!("(…{:06})", id % 1_000_000)),
-            None => {
-                out.push_str("Id(");
-                rest = tail;
-                continue;
-            }
-        }
-        rest = &tail[len + 1..];
-    }
-    out.push_str(rest);
-    out
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use std::time::Duration;
 
+    fn teller(host: &str) -> Teller {
+        Teller { hosts: vec![host.to_owned()], with: None, width: 0, is_verbatim: false, said: BTreeMap::new() }
+    }
+
+    fn line(host: &str, what: &str) -> Line {
+        Line { at: Duration::ZERO, host: host.to_owned(), what: what.to_owned() }
+    }
+
     #[test]
-    fn ids_are_short() {
-        assert_eq!(brief("hold: HoldId(281474976710843), SeatId(44)"), "hold: Hold(g1.187), Seat(44)");
-        assert_eq!(brief("UserId(187828988803519728029106163914744161052) x"), "User(…161052) x");
-        assert_eq!(brief("PaymentId(2393435617063861033)"), "Payment(…861033)");
-        assert_eq!(brief("Id(x) and Id("), "Id(x) and Id(");
+    fn faults_that_concern_a_chosen_host_are_shown() {
+        let shows = |hosts: &[&str], what: &str| {
+            let mark = Mark::Over { number: 0, hosts: hosts.iter().map(|host| (*host).to_owned()).collect() };
+            teller("node-1").concerns(&line("world", what), Some(&mark))
+        };
+        assert!(shows(&["gateway-1", "node-1"], "") && shows(&[], "") && shows(&["node-2"], "cut off from the others"));
+        assert!(!shows(&["node-2"], "") && !teller("node-1").concerns(&line("buyer-1", "asks"), None));
     }
 
     #[test]
     fn what_a_host_says_again_is_counted() {
-        let mut teller =
-            Teller { hosts: vec!["node".to_owned()], with: None, width: 0, is_verbatim: false, said: BTreeMap::new() };
-        let line = |host: &str, what: &str| Line { at: Duration::ZERO, host: host.to_owned(), what: what.to_owned() };
+        let mut teller = teller("node");
         assert_eq!(teller.tell(line("node-1", "warn: no")).len(), 1);
         assert!(teller.tell(line("node-1", "warn: no")).is_empty());
         assert_eq!(teller.tell(line("node-2", "warn: no")).len(), 1, "another host");
-        assert!(teller.tell(line("buyer-1", "asks")).is_empty(), "not wanted");
         let told = teller.tell(line("node-1", "yes"));
         assert!(told.len() == 2 && told[0].contains("1 times more"), "{told:?}");
     }

@@ -1,6 +1,6 @@
 //! `vestibule-sim meta`: is a run decided by its seed alone?
 
-use super::play;
+use super::process;
 use std::process::ExitCode;
 use std::time::Duration;
 
@@ -58,9 +58,9 @@ struct Once {
 
 fn play_once(seed: u64, patience: Duration) -> std::io::Result<Once> {
     let file = std::env::temp_dir().join(format!("vestibule-sim-{}-{seed}.trace", std::process::id()));
-    let mut command = play::elsewhere(seed)?;
+    let mut command = process::elsewhere(seed)?;
     command.arg("--trace").arg(&file);
-    let output = play::Playing::begin(command)?.wait(patience);
+    let output = process::Playing::begin(command)?.wait(patience);
     let trace = std::fs::read_to_string(&file);
     // The file may not exist.
     let _ = std::fs::remove_file(&file);

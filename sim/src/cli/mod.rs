@@ -1,23 +1,132 @@
-//! The commands.
+//! The program: its commands, and what one's own program adds to them.
 
 /// Prints a line. A closed pipe, as behind `head`, is ignored.
 macro_rules! say {
     ($($what:tt)*) => {
-        $crate::cli::play::say(format_args!($($what)*))
+        $crate::cli::process::say(format_args!($($what)*))
     };
 }
 
 mod explain;
+mod folder;
+mod forever;
 mod meta;
 mod mutants;
 mod operations;
 mod play;
+mod process;
 mod run;
+mod shrink;
+mod smaller;
 mod sweep;
 mod verdict;
+mod words;
 
+use crate::checkers::Checker;
+use crate::names::is_taken;
+use crate::own::{HostResult, Site};
+use crate::scenario::Script;
+use crate::sentence::is_name;
 use clap::{Parser, Subcommand};
+use futures::FutureExt;
+use play::Program;
+use rand::rngs::StdRng;
+use std::any::Any;
+use std::collections::BTreeSet;
 use std::process::ExitCode;
+
+/// Begins a [`Simulation`]. The crate that calls this has to depend on `mad-turmoil` 0.2, which replaces the clock and
+/// the random numbers of the whole program: outside a run, `std::time` stands still there.
+#[macro_export]
+macro_rules! simulation {
+    () => {
+        $crate::Simulation::new(|random| {
+            ::mad_turmoil::rand::set_rng(random);
+            ::std::boxed::Box::new(::mad_turmoil::time::SimClocksGuard::init())
+        })
+    };
+}
+
+/// The simulator as a program, with hosts and checkers of one's own. It has all commands of `vestibule-sim`.
+///
+/// Begin one with [`simulation!`]. `examples/kiosk.rs` shows all of it.
+pub struct Simulation(Program);
+
+impl Simulation {
+    /// See [`simulation!`]. `take_over` gives the process these random numbers, and simulated clocks as long as its
+    /// result lives.
+    #[doc(hidden)]
+    pub fn new(take_over: fn(StdRng) -> Box<dyn Any>) -> Self {
+        Self(Program { take_over, own: Default::default(), settings: "" })
+    }
+
+    /// Settings that hold in every run, a line each as in a scenario, such as `line = none`. A scenario may set others.
+    pub fn settings(mut self, settings: &'static str) -> Self {
+        self.0.settings = settings;
+        self
+    }
+
+    /// Adds a host that faults cut off and kill. Then `software` begins anew: only what it shares outside lives on, as
+    /// a disk would. The run does not wait for it.
+    pub fn service<F>(mut self, name: &'static str, software: impl Fn(Site) -> F + 'static) -> Self
+    where
+        F: Future<Output = HostResult> + 'static,
+    {
+        self.0.own.services.push((name, Box::new(move |site| software(site).boxed_local())));
+        self
+    }
+
+    /// Adds a host that stands for people, and is never killed. The run waits until `software` ends, which it has to
+    /// within a minute once [`Site::is_closing`].
+    pub fn workload<F>(mut self, name: &'static str, software: impl Fn(Site) -> F + 'static) -> Self
+    where
+        F: Future<Output = HostResult> + 'static,
+    {
+        self.0.own.workloads.push((name, Box::new(move |site| software(site).boxed_local())));
+        self
+    }
+
+    /// Adds a checker to those of the product.
+    pub fn check(mut self, checker: impl Checker + 'static) -> Self {
+        self.0.own.checkers.push(Box::new(checker));
+        self
+    }
+
+    /// Runs the command that the command line names. Return this from `main`: the commands start this same program
+    /// again, once for each run.
+    pub fn main(self) -> ExitCode {
+        let command = Cli::parse().command;
+        let done = self.can_play().and_then(|()| match command {
+            Command::Run(args) => run::main(&args, self.0),
+            Command::Explain(args) => explain::main(&args, self.0),
+            Command::Shrink(args) => shrink::main(&args, &self.0),
+            Command::Sweep(args) => sweep::main(&args, &self.0),
+            Command::Words => Ok(words::main()),
+            Command::Meta(args) => Ok(meta::main(&args)),
+            Command::Mutants(args) => Ok(mutants::main(&args)),
+        });
+        done.unwrap_or_else(|error| {
+            eprintln!("{error}");
+            ExitCode::FAILURE
+        })
+    }
+
+    fn can_play(&self) -> Result<(), String> {
+        if !cfg!(tokio_unstable) {
+            let how = "put `[build]` and `rustflags = [\"--cfg\", \"tokio_unstable\"]` into .cargo/config.toml";
+            return Err(format!("tokio's own randomness cannot be seeded, so no run could be played again: {how}"));
+        }
+        let (added, mut names) = (self.0.own.added(), BTreeSet::new());
+        let mut all = added.services.iter().chain(&added.workloads);
+        if let Some(name) = all.find(|name| !is_name(name) || is_taken(name) || !names.insert(**name)) {
+            return Err(format!(
+                "no host can be called `{name}`: a name is one word in small letters that nobody else has"
+            ));
+        }
+        let settings = Script::read(self.0.settings).map_err(|error| format!("the program's settings, {error}"))?;
+        settings.steps.is_empty().then_some(()).ok_or_else(|| "the program's settings have steps among them".to_owned())
+    }
+}
 
 /// Plays a Vestibule cluster, its buyers and its bad days, all from one seed.
 #[derive(Debug, Parser)]
@@ -29,25 +138,18 @@ struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Plays one seed.
+    /// Plays one seed or scenario.
     Run(run::Args),
-    /// Plays each seed in two processes, and compares the traces byte for byte.
-    Meta(meta::Args),
+    /// Plays one and tells what happened: a line an event, or a page.
+    Explain(explain::Args),
+    /// Makes a run that fails as small as it gets, and prints it as a scenario.
+    Shrink(shrink::Args),
     /// Plays many seeds, each in a process of its own, and counts what happened in them.
     Sweep(sweep::Args),
-    /// Plays one seed and tells what happened, a line an event.
-    Explain(explain::Args),
+    /// Lists all that a scenario can say.
+    Words,
+    /// Plays each seed in two processes, and compares the traces byte for byte.
+    Meta(meta::Args),
     /// Plants one bug after another, and plays seeds until it is caught. Only the copy that `just mutants` makes has bugs.
     Mutants(mutants::Args),
-}
-
-/// Runs the command that the command line names.
-pub(crate) fn main() -> ExitCode {
-    match Cli::parse().command {
-        Command::Run(args) => run::main(&args),
-        Command::Meta(args) => meta::main(&args),
-        Command::Sweep(args) => sweep::main(&args),
-        Command::Explain(args) => explain::main(&args),
-        Command::Mutants(args) => mutants::main(&args),
-    }
 }

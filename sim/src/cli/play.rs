@@ -1,159 +1,153 @@
-//! Plays a run, in this process or in one of its own.
+//! Chooses a run, and plays it in this process.
 
-use mad_turmoil::rand::set_rng;
-use mad_turmoil::time::SimClocksGuard;
+use super::process::{commit, quoted, typed};
+use crate::own::Own;
+use crate::plan::Plan;
+use crate::scenario::{SCENARIOS, Script};
+use crate::sentence::Span;
+use crate::story::brief;
+use crate::trace::{Journal, Mark, Trace};
+use crate::world::{SALE, Summary, World};
 use rand::SeedableRng;
 use rand::rngs::StdRng;
-use rustix::time::{ClockId, clock_gettime};
+use std::any::Any;
 use std::backtrace::Backtrace;
-use std::fmt::{self, Display};
-use std::io::{self, Write as _};
+use std::io::{self, Read as _, Write as _};
 use std::path::Path;
-use std::process::{Child, Command, Output, Stdio};
-use std::thread::JoinHandle;
-use std::time::Duration;
+use std::sync::Arc;
 use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::util::SubscriberInitExt;
-use vestibule_sim::options::Options;
-use vestibule_sim::scenario;
-use vestibule_sim::trace::{Journal, Trace};
-use vestibule_sim::world::{Failure, Summary, World};
 
-/// Plays one run in this process. Do this only once: some libraries keep counters that are never reset. If the code
-/// under test panics, this passes the trace to `show`, prints how the run failed and ends the process, because what is
-/// left of the run must not be touched any more.
-pub(super) fn here(
-    options: Options,
-    trace: &Trace,
-    show: impl Fn(&Trace) + Send + Sync + 'static,
-) -> Result<Summary, Failure> {
-    tracing_subscriber::registry().with(Journal::new(trace.clone())).init();
-    let (replay, seen) = (replay_of(&options), trace.clone());
-    std::panic::set_hook(Box::new(move |panic| {
-        // Standard error may be closed.
-        let _ = writeln!(io::stderr(), "{}", Backtrace::force_capture());
-        show(&seen);
-        tell_failure(&replay, format_args!("panic: {panic}"));
-        std::process::exit(1);
-    }));
-    // The operating system's random numbers come from the seed, and its clocks show simulated time.
-    set_rng(StdRng::seed_from_u64(options.seed));
-    let _clocks = SimClocksGuard::init();
-    World::new(options, trace.clone()).run()
+/// The most bytes of a scenario's file.
+const FILE_LEN_MAX: u64 = 1 << 20;
+/// How many faults a failure lists.
+const LATEST_FAULTS: usize = 5;
+
+/// The simulator, with what has been added to it.
+pub(super) struct Program {
+    pub(super) take_over: fn(StdRng) -> Box<dyn Any>,
+    pub(super) own: Own,
+    pub(super) settings: &'static str,
 }
 
-/// The options of a seed, or of a scenario if one is named.
-pub(super) fn options(seed: Option<u64>, scenario: Option<&str>) -> Result<Options, String> {
-    match scenario {
-        None => Ok(Options::of(seed.unwrap_or_default())),
-        Some(name) => scenario::find(name)
-            .ok_or_else(|| format!("there is no scenario called {name}; `run --scenario list` names them")),
+/// A run, as a command line names it.
+#[derive(Debug, clap::Args)]
+pub(super) struct Which {
+    /// The seed of the run.
+    #[arg(required_unless_present = "scenario")]
+    pub(super) seed: Option<u64>,
+    /// A scenario instead of a seed: a file, or one that is built in.
+    #[arg(long, conflicts_with = "seed", value_name = "FILE OR NAME")]
+    pub(super) scenario: Option<String>,
+}
+
+/// A run that can be played.
+#[derive(Clone)]
+pub(super) struct Run {
+    pub(super) name: String,
+    /// As the command line named it; `None` for a seed.
+    scenario: Option<String>,
+    pub(super) script: Script,
+    pub(super) plan: Plan,
+}
+
+impl Run {
+    /// The arguments of a command for this run.
+    pub(super) fn command(&self, command: &str) -> String {
+        match &self.scenario {
+            Some(scenario) => format!("{command} --scenario {}", quoted(scenario)),
+            None if command == "run" => format!("run --seed {}", self.plan.options.seed),
+            None => format!("{command} {}", self.plan.options.seed),
+        }
     }
 }
 
-/// Prints a line. A closed pipe is ignored.
-pub(super) fn say(line: fmt::Arguments<'_>) {
-    // An error means that nobody reads the output. The exit status still tells the result.
-    let _ = writeln!(io::stdout(), "{line}");
+impl Program {
+    /// The run of a seed, or of a scenario if one is named.
+    pub(super) fn choose(&self, seed: Option<u64>, scenario: Option<&str>) -> Result<Run, String> {
+        let in_it = |error| format!("{}: {error}", scenario.unwrap_or("the program's settings"));
+        let seed = seed.unwrap_or_default();
+        let mut script = match scenario {
+            None => Script::of_seed(seed),
+            Some(name) => Script::read(&text_of(name)?).map_err(in_it)?,
+        };
+        for (setting, value) in Script::read(self.settings)?.settings {
+            script.settings.entry(setting).or_insert(value);
+        }
+        let mut plan = script.plan(&self.own.added()).map_err(in_it)?;
+        let short = scenario.map(|name| Path::new(name).file_stem().unwrap_or_default().to_string_lossy().into_owned());
+        let name = short.as_ref().map_or_else(|| format!("Seed {seed}"), |name| format!("Scenario {name}"));
+        plan.options.scenario = short.map(|name| &*name.leak());
+        Ok(Run { name, scenario: scenario.map(str::to_owned), script, plan })
+    }
+
+    /// Plays a run. A process can do this only once: some libraries keep counters that are never reset.
+    ///
+    /// When it is over, `show` gets its trace and its failure. Then a failure is printed, and the result is `None`. If
+    /// the code under test panics, the process ends after that, because what is left of the run must not be touched.
+    pub(super) fn play(
+        self,
+        run: Run,
+        show: impl Fn(&Trace, Option<&str>) -> Result<(), String> + Send + Sync + 'static,
+    ) -> Result<Option<Summary>, String> {
+        let (trace, plan) = (Trace::default(), run.plan.clone());
+        tracing_subscriber::registry().with(Journal::new(trace.clone())).try_init().map_err(|error| {
+            format!("what is logged goes into the trace of a run, so the program must not set up tracing: {error}")
+        })?;
+        let seen = trace.clone();
+        let end = Arc::new(move |failure: Option<&str>| {
+            let shown = show(&seen, failure);
+            failure.into_iter().for_each(|failure| tell_failure(&run, &seen, failure));
+            shown
+        });
+        let at_panic = end.clone();
+        std::panic::set_hook(Box::new(move |panic| {
+            let backtrace = Backtrace::force_capture();
+            let shown = at_panic(Some(&format!("panic: {}", panic.to_string().replacen('\n', " ", 1))));
+            // Standard error may be closed.
+            let _ = writeln!(io::stderr(), "{backtrace}{}", shown.err().unwrap_or_default());
+            std::process::exit(1);
+        }));
+        // The operating system's random numbers come from the seed, and its clocks show simulated time.
+        let clocks = (self.take_over)(StdRng::seed_from_u64(plan.options.seed));
+        let outcome = World::of(plan, self.own, trace).run();
+        drop(clocks);
+        end(outcome.as_ref().err().map(ToString::to_string).as_deref())?;
+        Ok(outcome.ok())
+    }
 }
 
-/// Writes a trace to a file.
-pub(super) fn write(trace: &Trace, path: &Path) -> io::Result<()> {
-    let mut file = io::BufWriter::new(std::fs::File::create(path)?);
-    trace.lines().iter().try_for_each(|line| writeln!(file, "{line}"))?;
-    file.flush()
+/// The text of the scenario in this file, or of the one that is built in under this name.
+fn text_of(name: &str) -> Result<String, String> {
+    if !Path::new(name).is_file() {
+        let built_in = SCENARIOS.iter().find(|scenario| scenario.name == name).map(|scenario| scenario.text.to_owned());
+        return built_in
+            .ok_or_else(|| format!("there is no file {name}, and `run --scenario list` names no such scenario"));
+    }
+    let mut text = String::new();
+    match std::fs::File::open(name).and_then(|file| file.take(FILE_LEN_MAX + 1).read_to_string(&mut text)) {
+        Ok(len) if len as u64 > FILE_LEN_MAX => Err(format!("{name}: a scenario has at most {FILE_LEN_MAX} bytes")),
+        Ok(_) => Ok(text),
+        Err(error) => Err(format!("{name}: {error}")),
+    }
 }
 
-/// A command that plays a seed in a process of its own.
-pub(super) fn elsewhere(seed: u64) -> io::Result<Command> {
-    let mut command = Command::new(std::env::current_exe()?);
-    command.args(["run", "--seed", &seed.to_string()]).stdin(Stdio::null());
-    Ok(command)
-}
-
-/// Prints how a run failed, the commit, and the command that replays the run. Its options were printed before.
-pub(super) fn tell_failure(replay: &str, failure: impl Display) {
-    say!("FAILED {failure}");
+/// Prints how and when a run failed, the faults before, and what to do next. `verdict` reads these lines.
+fn tell_failure(run: &Run, trace: &Trace, failure: &str) {
+    say!("FAILED {}", brief(failure));
+    let now = trace.last_step();
+    let into_sale = trace.beginning_of(SALE).map(|start| format!(", {} into the sale", Span(now - start)));
+    say!("time: {}{}", Span(now), into_sale.unwrap_or_default());
+    let lines = trace.lines();
+    let faults = trace.marks().into_iter().filter(|(_, mark)| matches!(mark, Mark::Fault { .. }));
+    let faults: Vec<usize> = faults.map(|(index, _)| index).collect();
+    say!("latest faults:{}", if faults.is_empty() { " none" } else { "" });
+    faults[faults.len().saturating_sub(LATEST_FAULTS)..].iter().for_each(|index| say!("{}", lines[*index]));
     say!("commit: {}", commit());
-    say!("replay: {replay}");
-}
-
-/// The real time, not the simulated one.
-pub(super) fn now() -> Duration {
-    let now = clock_gettime(ClockId::Monotonic);
-    Duration::new(u64::try_from(now.tv_sec).unwrap_or(0), u32::try_from(now.tv_nsec).unwrap_or(0))
-}
-
-/// A process that plays a run, and since when.
-pub(super) struct Playing {
-    child: Child,
-    /// Threads that read its output, so that the process never blocks on a full pipe.
-    readers: [JoinHandle<io::Result<Vec<u8>>>; 2],
-    since: Duration,
-}
-
-/// Reads everything, on a thread of its own.
-fn read_all(mut from: impl io::Read + Send + 'static) -> JoinHandle<io::Result<Vec<u8>>> {
-    std::thread::spawn(move || {
-        let mut all = Vec::new();
-        from.read_to_end(&mut all).map(|_| all)
-    })
-}
-
-impl Playing {
-    /// Starts the process.
-    pub(super) fn begin(mut command: Command) -> io::Result<Self> {
-        let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
-        let (stdout, stderr) = child.stdout.take().zip(child.stderr.take()).ok_or(io::ErrorKind::BrokenPipe)?;
-        Ok(Self { child, readers: [read_all(stdout), read_all(stderr)], since: now() })
-    }
-
-    /// The output, if the process has ended. After `patience` it is killed, and the result is an error.
-    pub(super) fn poll(mut self, patience: Duration) -> Result<io::Result<Output>, Self> {
-        let is_late = now() - self.since > patience;
-        match self.child.try_wait() {
-            Ok(None) if !is_late => return Err(self),
-            Ok(None) => {
-                // Ignore errors: it may have ended at this very moment.
-                let _ = self.child.kill();
-                let _ = self.child.wait();
-                let reason = format!("it took longer than {} s", patience.as_secs());
-                return Ok(Err(io::Error::new(io::ErrorKind::TimedOut, reason)));
-            }
-            _ => {}
-        }
-        Ok(self.child.wait().and_then(|status| {
-            let [stdout, stderr] = self.readers.map(|reader| reader.join().unwrap_or_else(|_| Ok(Vec::new())));
-            Ok(Output { status, stdout: stdout?, stderr: stderr? })
-        }))
-    }
-
-    /// Waits for it, but no longer than `patience`.
-    pub(super) fn wait(mut self, patience: Duration) -> io::Result<Output> {
-        loop {
-            match self.poll(patience) {
-                Ok(output) => return output,
-                Err(still) => self = still,
-            }
-            std::thread::sleep(PAUSE);
-        }
-    }
-}
-
-/// How long to wait before the next look at processes.
-pub(super) const PAUSE: Duration = Duration::from_millis(20);
-
-/// The command that replays a seed, with the bug that is planted now.
-pub(super) fn replay(seed: u64) -> String {
-    replay_run(&format!("--seed {seed}"))
-}
-
-fn replay_run(which: &str) -> String {
-    // The profile must be the same: debug assertions may end a run, or change it.
-    let profile = if cfg!(debug_assertions) { "" } else { " --release" };
-    match vestibule_planted::planted() {
-        Some(name) => format!("target/planted/target/debug/vestibule-sim run {which} --plant {name}"),
-        None => format!("cargo run{profile} -p vestibule-sim -- run {which}"),
+    say!("replay: {}", typed(&run.command("run")));
+    say!("explain: {}", typed(&format!("{} --html run.html", run.command("explain"))));
+    if !failure.starts_with("void") {
+        say!("shrink: {}", typed(&run.command("shrink")));
     }
 }
 
@@ -170,21 +164,8 @@ impl Planting {
     pub(super) fn apply(&self) -> Result<(), String> {
         if let Some(name) = &self.plant {
             vestibule_planted::plant(name)?;
-            say!("planted: {name}");
+            eprintln!("planted: {name}");
         }
         Ok(())
     }
-}
-
-/// The command that replays a run.
-pub(super) fn replay_of(options: &Options) -> String {
-    match options.scenario {
-        Some(name) => replay_run(&format!("--scenario {name}")),
-        None => replay(options.seed),
-    }
-}
-
-/// The commit that this was built from, with a mark if the sources had been changed.
-pub(super) fn commit() -> &'static str {
-    env!("VESTIBULE_COMMIT")
 }

@@ -1,71 +1,76 @@
-//! `vestibule-sim run`: plays one seed.
+//! `vestibule-sim run`: plays one seed or scenario.
 
-use super::play;
+use super::play::{Planting, Program};
+use crate::plan::{Step, When};
+use crate::scenario::{SCENARIOS, Script};
+use crate::sentence::{Meaning, Sentence, Span};
+use crate::trace::Trace;
+use crate::world::{SALE, Summary, end_of_faults};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use vestibule_sim::scenario::SCENARIOS;
-use vestibule_sim::trace::Trace;
-use vestibule_sim::world::Summary;
+use std::time::Duration;
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// The seed, which decides everything in the run.
     #[arg(long, required_unless_present = "scenario")]
     seed: Option<u64>,
-    /// Plays a scenario; `list` lists them.
-    #[arg(long, conflicts_with = "seed")]
+    /// Plays a scenario: a file, or one that is built in. `list` lists those.
+    #[arg(long, conflicts_with = "seed", value_name = "FILE OR NAME")]
     scenario: Option<String>,
     /// Writes the trace to this file.
-    #[arg(long)]
+    #[arg(long, value_name = "FILE")]
     trace: Option<PathBuf>,
+    /// Writes a scenario that plays the same run, with every fault as a step.
+    #[arg(long, value_name = "FILE")]
+    as_scenario: Option<PathBuf>,
     #[command(flatten)]
-    planting: play::Planting,
+    planting: Planting,
 }
 
-pub(crate) fn main(args: &Args) -> ExitCode {
+pub(super) fn main(args: &Args, program: Program) -> Result<ExitCode, String> {
     if args.scenario.as_deref() == Some("list") {
         SCENARIOS.iter().for_each(|scenario| say!("{:<20} {}", scenario.name, scenario.about));
-        return ExitCode::SUCCESS;
+        return Ok(ExitCode::SUCCESS);
     }
-    let options = match play::options(args.seed, args.scenario.as_deref()) {
-        Ok(options) => options,
-        Err(error) => {
-            eprintln!("{error}");
-            return ExitCode::FAILURE;
-        }
-    };
-    // The command to replay the run names the bug.
-    if let Err(error) = args.planting.apply() {
-        eprintln!("{error}");
-        return ExitCode::FAILURE;
-    }
-    let replay = play::replay_of(&options);
-    say!("{options}");
-    let trace = Trace::default();
-    let file = args.trace.clone();
-    let outcome = play::here(options, &trace, move |trace| {
-        if let Some(Err(error)) = file.as_ref().map(|file| play::write(trace, file)) {
-            eprintln!("the trace cannot be written: {error}");
-        }
+    args.planting.apply()?;
+    let run = program.choose(args.seed, args.scenario.as_deref())?;
+    say!("{}", run.plan.options);
+    let (trace_file, scenario_file) = (args.trace.clone(), args.as_scenario.clone());
+    let (script, lull) = (run.script.clone(), run.plan.lull);
+    let summary = program.play(run, move |trace, _| {
+        let write = |path: &PathBuf, text: String| {
+            std::fs::write(path, text).map_err(|error| format!("{}: {error}", path.display()))
+        };
+        let lines = trace.lines();
+        trace_file.iter().try_for_each(|file| write(file, lines.iter().map(|line| format!("{line}\n")).collect()))?;
+        scenario_file.iter().try_for_each(|file| write(file, written_down(&script, lull, trace).to_string()))?;
+        // What a scenario expects, and what went otherwise than it says.
+        let is_news = |what: &str| ["TRUE", "WAITS", "GIVES UP"].iter().any(|word| what.starts_with(word));
+        lines.iter().filter(|line| is_news(&line.what)).for_each(|line| say!("{line}"));
+        say!("trace {}: {} lines, {} bytes read from the network", trace.digest(), lines.len(), trace.wire_bytes());
+        Ok(())
+    })?;
+    Ok(summary.inspect(report).map_or(ExitCode::FAILURE, |_| ExitCode::SUCCESS))
+}
+
+/// The script of a run that is over, with the faults that were drawn as steps, and as long a sale as it had.
+fn written_down(script: &Script, lull: Duration, trace: &Trace) -> Script {
+    let start = trace.beginning_of(SALE).unwrap_or(trace.last_step());
+    let is_fault = |meaning| matches!(meaning, Meaning::Fault(_));
+    let drawn = trace.drawn().into_iter().filter_map(|(at, text)| {
+        Some(Step { when: When::At(at), sentence: Sentence::read(&text, None, is_fault).ok()? })
     });
-    if let Some(path) = &args.trace
-        && let Err(error) = play::write(&trace, path)
-    {
-        eprintln!("{}: {error}", path.display());
-        return ExitCode::FAILURE;
+    let mut written = script.clone();
+    written.settings.remove("faults");
+    for step in drawn {
+        let is_later = |other: &Step| matches!(other.when, When::At(at) if Some(at) > step.when.time());
+        written.steps.insert(written.steps.iter().position(is_later).unwrap_or(written.steps.len()), step);
     }
-    say!("trace {}: {} lines, {} bytes read from the network", trace.digest(), trace.lines().len(), trace.wire_bytes());
-    match outcome {
-        Ok(summary) => {
-            report(&summary);
-            ExitCode::SUCCESS
-        }
-        Err(failure) => {
-            play::tell_failure(&replay, failure);
-            ExitCode::FAILURE
-        }
-    }
+    let sale = (end_of_faults(trace).unwrap_or(trace.last_step()) - start).max(written.last_time().unwrap_or_default());
+    let written = written.with("sale", Span(sale)).with("thorough", "no");
+    if lull.is_zero() { written } else { written.with("lull", Span(lull)) }
 }
 
 /// Prints the result. `sweep` parses these lines.

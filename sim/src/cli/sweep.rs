@@ -1,23 +1,27 @@
 //! `vestibule-sim sweep`: plays many seeds, each in a process of its own.
 
+use super::forever;
 use super::operations::operations;
-use super::play::{self, Playing, now};
+use super::play::{Planting, Program};
+use super::process::{self, Playing, now};
+use super::verdict::simulated_ms;
+use crate::faults::{EDGE_EVERY, KINDS};
+use crate::power::EDGES;
 use indicatif::{ProgressBar, ProgressStyle};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::io::{IsTerminal as _, stderr};
 use std::ops::Range;
+use std::path::PathBuf;
 use std::process::{ExitCode, Output};
 use std::time::Duration;
-use vestibule_sim::faults::{EDGE_EVERY, KINDS};
-use vestibule_sim::power::EDGES;
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     /// How many seeds.
     #[arg(long, default_value_t = 60, value_parser = clap::value_parser!(u64).range(1..))]
     seeds: u64,
-    /// The first of them.
+    /// The first of them. A folder that has been played into goes on with its own next one.
     #[arg(long, default_value_t = 1)]
     first: u64,
     /// How many are played at once.
@@ -29,6 +33,17 @@ pub(crate) struct Args {
     /// A seed that takes longer than this many seconds of real time has failed.
     #[arg(long, default_value_t = 300)]
     seed_seconds: u64,
+    /// Plays on until it is stopped, whatever --seeds says.
+    #[arg(long, requires = "into")]
+    forever: bool,
+    /// Keeps the results in this folder, shrinks what fails, and shows all of it in its index.html.
+    #[arg(long, value_name = "FOLDER")]
+    into: Option<PathBuf>,
+    /// With --into: how many minutes a seed that fails is shrunk.
+    #[arg(long, default_value_t = 10, requires = "into")]
+    shrink_minutes: u64,
+    #[command(flatten)]
+    planting: Planting,
 }
 
 /// From this many seeds on, a sweep fails if a kind of fault or call never came.
@@ -103,16 +118,22 @@ struct Totals {
     failures: Vec<(u64, String)>,
 }
 
-pub(crate) fn main(args: &Args) -> ExitCode {
+pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
+    args.planting.apply()?;
     let deadline = args.minutes.map(|minutes| now() + Duration::from_secs(60 * minutes));
     let patience = Duration::from_secs(args.seed_seconds);
+    if let Some(folder) = &args.into {
+        let (seeds, jobs) = (Some(args.seeds).filter(|_| !args.forever), args.jobs.max(1));
+        let bounds = forever::Bounds { seeds, deadline, jobs, patience, shrink_minutes: args.shrink_minutes };
+        return forever::main(folder, args.first, &bounds).map_err(|error| format!("{}: {error}", folder.display()));
+    }
     let mut seeds = args.first..args.first.saturating_add(args.seeds);
     let mut playing: Vec<(u64, Playing)> = Vec::new();
     let mut totals = Totals::new(args.seeds);
     loop {
         while playing.len() < args.jobs.max(1) && deadline.is_none_or(|deadline| now() < deadline) {
             let Some(seed) = seeds.next() else { break };
-            match play::elsewhere(seed).and_then(Playing::begin) {
+            match process::elsewhere(seed).and_then(Playing::begin) {
                 Ok(begun) => playing.push((seed, begun)),
                 Err(error) => totals.fail(seed, error.to_string()),
             }
@@ -129,9 +150,10 @@ pub(crate) fn main(args: &Args) -> ExitCode {
             }
         }
         playing = left;
-        std::thread::sleep(play::PAUSE);
+        std::thread::sleep(process::PAUSE);
     }
-    totals.report(seeds)
+    // Settings of one's own may rule out what the product's sweep has to cover.
+    Ok(totals.report(seeds, program.settings.is_empty()))
 }
 
 impl Totals {
@@ -151,10 +173,8 @@ impl Totals {
             return self.fail(seed, why.unwrap_or_else(last));
         }
         self.played += 1;
+        self.simulated_ms += simulated_ms(&text);
         for line in text.lines() {
-            if let Some(passed) = line.strip_prefix("passed: ") {
-                self.simulated_ms += passed.split(' ').next().and_then(|word| word.parse().ok()).unwrap_or(0);
-            }
             let Some((what, counts)) = line.split_once(':').filter(|(what, _)| COUNTED.contains(what)) else {
                 continue;
             };
@@ -206,7 +226,7 @@ impl Totals {
             .collect()
     }
 
-    fn report(&self, not_played: Range<u64>) -> ExitCode {
+    fn report(&self, not_played: Range<u64>, must_cover: bool) -> ExitCode {
         self.bar.finish_and_clear();
         let took = (now() - self.begun).as_secs_f64();
         for (what, counts) in &self.counts {
@@ -230,7 +250,7 @@ impl Totals {
         if self.played == 0 {
             wrong.push_str("no seed passed\n");
         }
-        if self.played >= COMPLETE_MIN && !missing.is_empty() {
+        if must_cover && self.played >= COMPLETE_MIN && !missing.is_empty() {
             let _ = writeln!(
                 wrong,
                 "{} seeds have to cover everything, but these never came: {}",
@@ -239,12 +259,12 @@ impl Totals {
             );
         }
         for (seed, why) in &self.failures {
-            let _ = writeln!(wrong, "seed {seed}: {why}\n    {}", play::replay(*seed));
+            let _ = writeln!(wrong, "seed {seed}: {why}\n    {}", process::typed(&format!("run --seed {seed}")));
         }
         if wrong.is_empty() {
             return ExitCode::SUCCESS;
         }
-        say!("FAILED at commit {}\n{wrong}", play::commit());
+        say!("FAILED at commit {}\n{wrong}", process::commit());
         ExitCode::FAILURE
     }
 }

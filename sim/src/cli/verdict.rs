@@ -1,6 +1,7 @@
 //! The result of a run in a process of its own.
 
-use super::play::{self, Playing};
+use super::process::{self, Playing};
+use crate::sentence::read_span;
 use std::io;
 use std::time::Duration;
 
@@ -23,7 +24,7 @@ pub(super) enum Verdict {
 
 impl Verdict {
     /// Reads the result from what `run` has printed.
-    fn of(is_success: bool, text: &str) -> Self {
+    pub(super) fn of(is_success: bool, text: &str) -> Self {
         if is_success && text.lines().any(|line| line.starts_with("passed: ")) {
             return Self::Passed;
         }
@@ -39,6 +40,46 @@ impl Verdict {
     }
 }
 
+/// What a run that failed has printed about it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct Fall {
+    /// The failure in full.
+    pub(super) what: String,
+    /// The same without what differs from run to run. Two runs with the same `way` fail in the same way.
+    pub(super) way: String,
+    /// How long after the beginning of the sale; nothing if that had not begun.
+    pub(super) into_sale: Duration,
+}
+
+/// How many words of a checker tell one of its findings from another.
+const WAY_WORDS: usize = 4;
+
+impl Fall {
+    /// `None` if the run passed, was void or could not be played.
+    pub(super) fn of(text: &str) -> Option<Self> {
+        let what = text.lines().find_map(|line| line.strip_prefix("FAILED "))?.to_owned();
+        let way = match Verdict::of(false, text) {
+            Verdict::Violation { checker } if checker == "scenario" => what.split(" is not so").next()?.to_owned(),
+            Verdict::Violation { checker } => {
+                let words = what.splitn(3, ": ").last()?.split(' ');
+                let words = words.filter(|word| word.chars().all(|sign| sign.is_ascii_lowercase())).take(WAY_WORDS);
+                format!("{checker}: {}", words.collect::<Vec<_>>().join(" "))
+            }
+            Verdict::Panic(file) => format!("panic in {file}"),
+            Verdict::TooLate(what) => format!("not in time: {}", what.split(" (").next()?),
+            Verdict::Passed | Verdict::Other(_) | Verdict::Killed => return None,
+        };
+        let time = text.lines().find_map(|line| line.strip_prefix("time: ")?.strip_suffix(" into the sale"));
+        let into_sale = time.and_then(|time| read_span(time.split_once(", ")?.1).ok()).unwrap_or_default();
+        Some(Self { what, way, into_sale })
+    }
+}
+
+/// How many simulated milliseconds a run that passed has printed.
+pub(super) fn simulated_ms(text: &str) -> u64 {
+    text.lines().find_map(|line| line.strip_prefix("passed: ")?.split(' ').next()?.parse().ok()).unwrap_or(0)
+}
+
 /// The file in which the code under test panicked.
 fn place(what: &str) -> String {
     let place = what.strip_prefix("panicked at ").unwrap_or(what).trim_end_matches(':');
@@ -48,7 +89,7 @@ fn place(what: &str) -> String {
 
 /// Plays a seed with a bug, or without one. A run that takes longer than `patience` is ended.
 pub(super) fn judge(seed: u64, bug: Option<&str>, patience: Duration) -> io::Result<Verdict> {
-    let mut command = play::elsewhere(seed)?;
+    let mut command = process::elsewhere(seed)?;
     command.args(bug.into_iter().flat_map(|name| ["--plant", name]));
     match Playing::begin(command)?.wait(patience) {
         Ok(output) => Ok(Verdict::of(output.status.success(), &String::from_utf8_lossy(&output.stdout))),
@@ -60,6 +101,17 @@ pub(super) fn judge(seed: u64, bug: Option<&str>, patience: Duration) -> io::Res
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_way_to_fail_is_the_same_whatever_the_numbers() {
+        let fall = |what: &str| Fall::of(&format!("FAILED {what}\ntime: 9.5 s, 7.25 s into the sale"));
+        let way = |what: &str| fall(what).map(|fall| fall.way);
+        let stale = "violation: reads: call #7 was read as of 1.4, and had to show 5";
+        assert_eq!(way(stale), way("violation: reads: call #912 was read as of 3.80, and had to show 81"));
+        assert_ne!(way(stale), way("violation: reads: call #7 read None as of 1.4, where the log gives Some"));
+        assert_eq!(way("void: only 3 calls"), None);
+        assert_eq!(fall(stale).map(|fall| fall.into_sale), Some(Duration::from_millis(7_250)));
+    }
 
     #[test]
     fn only_what_was_seen_counts_as_seen() {

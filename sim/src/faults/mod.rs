@@ -4,8 +4,8 @@
 //!
 //! 1. Add a [`Kind`], and its name and weight to [`KINDS`]. Seeds then draw other runs, so look at those that tests
 //!    name again.
-//! 2. Add an arm to `strike`, and note what is struck for `explain`. It returns `false` if there was nothing to strike,
-//!    and is then tried again.
+//! 2. Give it a sentence in `sentence/list.rs`, fill its blanks in `choose`, and add an arm to `strike`. That returns
+//!    `None` if there was nothing to strike, and is then tried again.
 //! 3. Call `Tally::happened` where the fault takes effect: in `strike`, or in the disk, the store, the machine or the
 //!    operator.
 //! 4. A fault that lasts for a while is an `Effect`, begun with `Faults::begin`. Effects may overlap, and end before
@@ -14,6 +14,8 @@
 //!    its data.
 //! 6. A kind that uses up a spare machine says so in `Kind::takes_spare`.
 
+mod choose;
+mod damage;
 mod old_copy;
 mod strike;
 
@@ -22,11 +24,14 @@ pub use crate::options::mix::{EDGE_EVERY, Mix};
 pub use crate::tally::Tally;
 
 use crate::dice::Dice;
-use crate::names::host_name;
+use crate::names::{gateway_name, host_name};
 use crate::plant::Plant;
-use crate::trace::Trace;
+use crate::sentence::{Sentence, Who};
+use crate::trace::{Mark, Trace};
+use old_copy::OldCopy;
+use std::collections::BTreeMap;
+use std::rc::Rc;
 use std::time::Duration;
-use strike::Heal;
 use vestibule_raft::types::NodeId;
 
 /// How long to wait until something ends at the edge that a run targets. The run counts without it too: that edge may
@@ -47,34 +52,59 @@ struct Rolling {
     turn: Option<(NodeId, Option<u64>)>,
 }
 
+/// How a fault ends.
+#[derive(Debug, Clone)]
+enum Heal {
+    Boot(NodeId),
+    /// A gateway or a service starts.
+    BootHost(String),
+    End(u64),
+    /// Old disks come back: see [`old_copy`].
+    PutBack(Rc<OldCopy>),
+}
+
+/// What is to be healed, when, and the number of the fault that it is a part of.
+struct Pending {
+    due: Duration,
+    heal: Heal,
+    fault: Option<usize>,
+}
+
 /// The faults of a run.
 pub struct Faults {
     mix: Mix,
     /// How long all faults come. After that, only kinds come that have not come yet.
     chaos: Duration,
+    /// Decides when faults come, and which. Nothing else is drawn from it, so that faults which are written down play
+    /// the same run.
     dice: Dice,
+    /// Decides all else.
+    seed: u64,
     trace: Trace,
     begun: Option<Duration>,
     next: Duration,
     next_roll: Duration,
     /// All kinds of the mix in the order in which each comes for the first time, and when each was last tried.
     tried: Vec<(Kind, Option<Duration>)>,
-    /// Which fault ends when.
-    pending: Vec<(Duration, Heal)>,
+    pending: Vec<Pending>,
     rolling: Option<Rolling>,
+    /// Every fault so far. Its place here is its number.
+    struck: Vec<Sentence>,
+    /// How long nodes that were asked to stop stay down, where a scenario says so.
+    stays_down: BTreeMap<NodeId, Duration>,
 }
 
 impl Faults {
     /// The faults of a run that has not begun.
     pub fn new(mix: Mix, chaos: Duration, mut dice: Dice, trace: Trace) -> Self {
+        let seed = dice.number();
         let mut left: Vec<Kind> = mix.weights.iter().map(|(kind, _)| *kind).collect();
         let mut tried = Vec::new();
         while !left.is_empty() {
             tried.push((left.swap_remove(dice.index(left.len())), None));
         }
-        let (begun, next, pending, rolling) = (None, Duration::ZERO, Vec::new(), None);
-        let next_roll = next;
-        Self { mix, chaos, dice, trace, begun, next, next_roll, tried, pending, rolling }
+        let (begun, next, next_roll, pending, rolling, struck, stays_down) = Default::default();
+        Self { mix, chaos, dice, seed, trace, begun, next, next_roll, tried, pending, rolling, struck, stays_down }
     }
 
     /// Whether every kind of the mix has taken effect at least once, and the script is done.
@@ -104,7 +134,7 @@ impl Faults {
         }
         if let Some((at, kind, node)) = self.mix.script.first().copied()
             && now >= begun + at
-            && self.strike(kind, node, plant)
+            && self.strike(&Sentence::fault(kind, node), plant).is_some_and(|struck| struck.kind() == Some(kind))
         {
             self.mix.script.remove(0);
         }
@@ -127,7 +157,29 @@ impl Faults {
             None if now >= begun + self.chaos && !misses_edge => return,
             None => *self.dice.weighted(&self.mix.weights),
         };
-        self.strike(kind, None, plant);
+        if let Some(struck) = self.strike(&Sentence::fault(kind, None), plant) {
+            self.trace.note_drawn(now - begun, struck.to_string());
+        }
+    }
+
+    /// Notes a fault that has come.
+    fn note_struck(&mut self, fault: &Sentence, details: &str) {
+        let kind = fault.kind().map(|kind| kind.to_string()).unwrap_or_default();
+        let details = if details.is_empty() { String::new() } else { format!(" ({details})") };
+        let lasts = self.pending.iter().any(|pending| pending.fault == Some(self.struck.len()));
+        let mark = Mark::Fault { number: self.struck.len(), hosts: hosts(fault), sentence: fault.to_string(), lasts };
+        self.trace.mark("world", format!("FAULT {kind}: {fault}{details}"), mark);
+        self.struck.push(fault.clone());
+    }
+
+    /// Plans the end of the fault that strikes now, or of a part of it.
+    fn later(&mut self, span: Duration, heal: Heal, plant: &Plant) {
+        self.pending.push(Pending { due: plant.elapsed() + span, heal, fault: Some(self.struck.len()) });
+    }
+
+    /// How long a process that has ended stays down.
+    fn pause(&self, host: &str, now: Duration) -> Duration {
+        Dice::new(self.seed, &format!("pause of {host} at {now:?}")).millis(20..=2_000)
     }
 
     /// Takes the next step of a rolling restart.
@@ -158,14 +210,14 @@ impl Faults {
     /// Nodes that are down start again a little later.
     pub fn note_ended(&mut self, nodes: &[NodeId], now: Duration) {
         for node in nodes {
-            let due = now + self.dice.millis(20..=2_000);
-            self.pending.push((due, Heal::Boot(*node)));
+            let span = self.stays_down.remove(node).unwrap_or_else(|| self.pause(&host_name(*node), now));
+            self.pending.push(Pending { due: now + span, heal: Heal::Boot(*node), fault: None });
         }
     }
 
     /// Ends all faults now.
     pub fn end(&mut self, plant: &mut Plant) {
-        self.pending.retain(|(_, heal)| !matches!(heal, Heal::PutBack(_)));
+        self.pending.retain(|pending| !matches!(pending.heal, Heal::PutBack(_)));
         self.heal(plant, |_| true);
         plant.mend_all();
     }
@@ -177,17 +229,28 @@ impl Faults {
     }
 
     fn heal(&mut self, plant: &mut Plant, is_due: impl Fn(Duration) -> bool) {
-        for number in plant.take_stopped_gateways() {
-            self.later(100..=2_000, Heal::BootGateway(number), plant);
+        let now = plant.elapsed();
+        for name in plant.take_stopped_gateways().into_iter().map(gateway_name) {
+            self.pending.push(Pending { due: now + self.pause(&name, now), heal: Heal::BootHost(name), fault: None });
         }
-        let (due, pending) = std::mem::take(&mut self.pending).into_iter().partition(|(at, _)| is_due(*at));
-        self.pending = pending;
-        let due: Vec<(Duration, Heal)> = due;
-        for (_, heal) in due {
-            match heal {
-                Heal::PutBack(copy) => self.put_back(copy, plant),
-                heal => heal.apply(plant),
+        while let Some(index) = self.pending.iter().position(|pending| is_due(pending.due)) {
+            let Pending { heal, fault, .. } = self.pending.remove(index);
+            match &heal {
+                Heal::Boot(node) => plant.boot(*node),
+                Heal::BootHost(name) => plant.boot_host(name),
+                Heal::End(effect) => plant.end(*effect),
+                Heal::PutBack(copy) if self.put_back(copy, plant) => {}
+                Heal::PutBack(_) => self.pending.push(Pending { due: now + damage::PUT_BACK_PAUSE, heal, fault }),
+            }
+            if let Some(number) = fault.filter(|_| self.pending.iter().all(|pending| pending.fault != fault)) {
+                let fault = &self.struck[number];
+                self.trace.mark("world", format!("OVER: {fault}"), Mark::Over { number, hosts: hosts(fault) });
             }
         }
     }
+}
+
+/// The machines that a fault names.
+fn hosts(fault: &Sentence) -> Vec<String> {
+    fault.named().filter_map(Who::host).collect()
 }

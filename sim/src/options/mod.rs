@@ -260,7 +260,7 @@ impl Options {
             think_max: dice.millis(50..=600),
             hold_ttl: Duration::from_secs(dice.within(3..=8)),
             payment_ttl: Duration::from_secs(dice.within(2..=8)),
-            tick: Duration::from_millis(*dice.weighted(&[(1, 3), (2, 1)])),
+            tick: Duration::from_millis(*dice.weighted(&[(1, 1), (2, 3)])),
             latency: (Duration::ZERO, Duration::from_millis(latency_max)),
             heartbeat: Duration::from_millis(heartbeat),
             election: (
@@ -293,8 +293,7 @@ impl Options {
             options.snapshot_entries = options.snapshot_entries.min(50);
         }
         if options.faults.kinds().any(|kind| kind == Kind::Overload) {
-            // The default queue would take the whole flood.
-            options.tuning.proposals.len_max = options.tuning.proposals.len_max.min(20);
+            options.bound_proposals();
         }
         let mut dice = Dice::new(seed, "spares");
         let takers = options.faults.kinds().filter(|kind| kind.takes_spare()).count() as u64;
@@ -305,6 +304,11 @@ impl Options {
         let mut skew = || dice.within(0..=2 * far) as i64 - far as i64;
         options.base_skew_ms = (0..options.nodes + options.spares).map(|_| skew()).collect();
         options
+    }
+
+    /// Makes the queue of proposals short enough for a flood to overflow it.
+    pub(crate) fn bound_proposals(&mut self) {
+        self.tuning.proposals.len_max = self.tuning.proposals.len_max.min(20);
     }
 }
 

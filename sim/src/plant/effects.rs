@@ -1,6 +1,7 @@
 //! Faults that last for a while. Several may overlap on one link or device, which then shows the combined effect.
 
 use super::Plant;
+use crate::names::{gateway_name, host_name};
 use std::collections::BTreeSet;
 use std::time::Duration;
 use vestibule_engine::Timestamp;
@@ -164,6 +165,24 @@ impl Plant {
         }
     }
 
+    /// The machines that some effect troubles. A link counts for both its ends, and a node's clock for all nodes, since
+    /// they judge each other's.
+    pub(crate) fn troubled(&self) -> BTreeSet<String> {
+        let hosts = |effect: &Effect| match effect {
+            Effect::Skew(..) => self.machines.keys().map(|node| host_name(*node)).collect(),
+            Effect::GatewayClock(number, _) => vec![gateway_name(*number)],
+            Effect::SlowSync(node, _)
+            | Effect::SlowDisk(node, _)
+            | Effect::Full(node, ..)
+            | Effect::Expired(node, _)
+            | Effect::Memory(node, _) => vec![host_name(*node)],
+            Effect::Cut { .. } | Effect::Held { .. } | Effect::Loss { .. } | Effect::Late { .. } => {
+                effect.link().map(|(one, other)| vec![one, other]).unwrap_or_default()
+            }
+        };
+        self.effects.values().flat_map(hosts).collect()
+    }
+
     /// Whether some clock is far off.
     pub fn has_far_clock(&self) -> bool {
         let is_far = |effect: &Effect| matches!(effect, Effect::Skew(_, off) if off.unsigned_abs() >= FAR_CLOCK);
@@ -209,6 +228,6 @@ impl Plant {
             self.sim.partition_oneway(from.as_str(), to.as_str());
         }
         self.sim.set_link_fail_rate(one, other, loss as f64 / 100.0);
-        self.sim.set_link_max_message_latency(one, other, late.unwrap_or(self.latency_max));
+        self.sim.set_link_max_message_latency(one, other, late.unwrap_or_default().max(self.latency_max));
     }
 }

@@ -1,7 +1,9 @@
 //! Which ends of a node's process count as findings.
 
+use super::judge::{FAREWELLS, no_room_words};
 use super::*;
 use crate::history::History;
+use crate::host::Ended;
 
 /// The finding when node 1 ends for this reason, and whether the node is started again.
 fn ended(names_damage: bool, reason: &str, prepare: impl Fn(&Plant, &Machine)) -> (Option<String>, bool) {

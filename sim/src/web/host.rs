@@ -4,18 +4,17 @@
 use super::browser::Browser;
 use super::{inspector, offender, promoter, provider, visitor};
 use crate::dice::Dice;
-use crate::names::address;
+use crate::names::{address, visitors_name};
 use crate::net::SimConnector;
 use crate::options::Options;
 use crate::trace::Trace;
 use crate::workload::{Client, Shop};
 use std::sync::Arc;
-use std::time::Duration;
 use vestibule_cluster::GrpcCluster;
 
 /// The name of a visitors' machine.
 pub fn host_name(number: usize) -> String {
-    format!("visitors-{number}")
+    visitors_name(number)
 }
 
 /// A machine that never dies: it stands for people.
@@ -36,12 +35,7 @@ impl Host {
 
     /// Runs all clients of the machine until they have finished.
     pub async fn run(&self) {
-        let house = loop {
-            if let Some(house) = self.shop.house() {
-                break house;
-            }
-            tokio::time::sleep(Duration::from_millis(50)).await;
-        };
+        let house = self.shop.await_house().await;
         let (options, shop) = (&self.options, &self.shop);
         let browser = |name: String| {
             let dice = Dice::new(options.seed, &name);

@@ -10,8 +10,8 @@
 //! - [`net`]: listener and connector. [`recorder`]: a cluster client that notes its calls.
 //! - [`options`]: what a seed decides about HTTP. [`serve`]: a gateway's process. [`provider`]: the payment provider.
 //!   [`webhooks`]: counts rare cases of payments.
-//! - [`visits`]: what clients know. `browser`: the real client, which notes its calls. `visitor`, `promoter`: the
-//!   buyers and the organiser. [`offender`]: slow clients, and too many. `inspector`: checks that gateways catch up at
+//! - [`visits`]: what clients know. `browser`: the real client, which notes its calls. `visitor`, `person`,
+//!   `promoter`: buyers without and with a name, and the organiser. [`offender`]: slow clients, and too many. `inspector`: checks that gateways catch up at
 //!   the end.
 //! - [`host`]: a machine with clients on it.
 
@@ -20,6 +20,7 @@ pub mod host;
 mod inspector;
 pub mod net;
 pub mod offender;
+pub(crate) mod person;
 mod promoter;
 pub mod provider;
 pub mod recorder;

@@ -21,7 +21,7 @@ pub(super) async fn promote(browser: Browser, options: &Options, shop: &Shop) {
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
     };
-    while shop.stage() < Stage::Closing {
+    while shop.stage() < Stage::Closing && !shop.is_organiser_idle {
         promoter.browser.pause(200..=1_500).await;
         let index = promoter.browser.dice.index(promoter.browser.house.showtimes.len());
         let showtime = promoter.browser.house.showtimes[index];

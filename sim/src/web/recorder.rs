@@ -1,7 +1,7 @@
 //! A cluster client that notes the calls of a gateway, so that everything that is checked for clients is checked for
 //! gateways too.
 
-use crate::history::{Answer, Ask, History};
+use crate::history::{Answer, Ask, Heard, History};
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
 use std::sync::Arc;
@@ -17,12 +17,13 @@ pub struct Recorder {
     name: String,
     cluster: Arc<dyn Cluster>,
     history: History,
+    heard: Heard,
 }
 
 impl Recorder {
     /// Notes what is asked of `cluster` under this name.
     pub fn new(name: String, cluster: Arc<dyn Cluster>, history: History) -> Self {
-        Self { name, cluster, history }
+        Self { name, cluster, history, heard: Heard::default() }
     }
 
     /// The request id and the command of an encoded envelope, if it has an id.
@@ -50,6 +51,7 @@ impl Cluster for Recorder {
         Box::pin(async move {
             let attempt = self.history.attempt(&self.name, group, request, ask);
             let proposed = self.cluster.propose_bytes(group, envelope, patience).await;
+            proposed.iter().for_each(|(_, position)| self.heard.note(group, *position));
             attempt.end(match &proposed {
                 Ok((reply, position)) => Answer::Reply(reply.clone(), *position),
                 Err(ProposeError::UnknownOutcome(_)) => Answer::Unknown,
@@ -67,15 +69,17 @@ impl Cluster for Recorder {
         patience: Duration,
     ) -> BoxFuture<'_, Result<(Vec<u8>, Position), QueryError>> {
         let is_directory = group == GroupId::DIRECTORY;
+        let owed = self.heard.owed(group, consistency);
         let ask = if is_directory {
-            codec::decode(&query).ok().map(|query| Ask::LookUp(query, consistency))
+            codec::decode(&query).ok().map(|query| Ask::LookUp(query, owed))
         } else {
-            codec::decode(&query).ok().map(|query| Ask::Read(query, consistency))
+            codec::decode(&query).ok().map(|query| Ask::Read(query, owed))
         };
         let ask = ask.expect("a gateway sends queries that can be read");
         Box::pin(async move {
             let call = self.history.call(&self.name, group, RequestId(0), ask);
             let answered = self.cluster.query_bytes(group, query, consistency, patience).await;
+            answered.iter().for_each(|(_, position)| self.heard.note(group, *position));
             let malformed = "an answer of the cluster can be read";
             let answer = match &answered {
                 Ok((bytes, at)) if is_directory => {

@@ -17,12 +17,7 @@ use vestibule_engine::{
 /// Buys until the run closes; then every group that sells has to answer once more.
 pub async fn buy(client: Client, user: UserId, options: Options, shop: Shop, dice: Dice) {
     let mut buyer = Buyer { client, shop: shop.clone(), user, think_max: options.think_max, dice };
-    let house = loop {
-        if let Some(house) = shop.house() {
-            break house;
-        }
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    };
+    let house = shop.await_house().await;
     while shop.stage() < Stage::Closing {
         buyer.think().await;
         buyer.visit(&house, &options).await;

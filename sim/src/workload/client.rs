@@ -1,7 +1,7 @@
 //! A client of the cluster that notes every call, and repeats it while its outcome is unknown.
 
 use crate::dice::Dice;
-use crate::history::{Answer, Ask, Call, History};
+use crate::history::{Answer, Ask, Call, Heard, History};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use vestibule_cluster::{Cluster, Consistency, Position, ProposeError};
@@ -21,6 +21,7 @@ pub struct Client {
     name: String,
     pub(super) cluster: Arc<dyn Cluster>,
     history: History,
+    heard: Heard,
     dice: Arc<Mutex<Dice>>,
     /// How many commands in a hundred are sent again after they were answered.
     again: u64,
@@ -30,7 +31,7 @@ impl Client {
     /// A client called `name`, which draws its request ids from `dice` and sends `again` commands in a hundred once
     /// more.
     pub fn new(name: String, cluster: Arc<dyn Cluster>, history: History, dice: Dice, again: u64) -> Self {
-        Self { name, cluster, history, dice: Arc::new(Mutex::new(dice)), again }
+        Self { name, cluster, history, heard: Heard::default(), dice: Arc::new(Mutex::new(dice)), again }
     }
 
     /// Sends a command to a shard. `None` if it was not done, or its outcome is unknown.
@@ -52,9 +53,11 @@ impl Client {
     /// Sends a query to a shard. `None` if no answer came in time.
     pub(super) async fn read(&self, group: GroupId, query: ShardQuery, is_linearizable: bool) -> Option<ShardAnswer> {
         let consistency = if is_linearizable { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
-        let call = self.history.call(&self.name, group, self.draw(), Ask::Read(query.clone(), consistency));
+        let ask = Ask::Read(query.clone(), self.heard.owed(group, consistency));
+        let call = self.history.call(&self.name, group, self.draw(), ask);
         match self.cluster.query::<Shard>(group, &query, consistency, PATIENCE).await {
             Ok((answer, position)) => {
+                self.heard.note(group, position);
                 self.history.answer(&call, Answer::Read(Box::new(answer.clone()), position));
                 Some(answer)
             }
@@ -85,6 +88,7 @@ impl Client {
         for _ in 0..=REPEATS_MAX {
             match attempt().await {
                 Ok((reply, position)) => {
+                    self.heard.note(group, position);
                     self.history.answer(&call, Answer::Reply(reply.clone(), position));
                     self.send_again(&call, &attempt).await;
                     return Some(reply.result);
@@ -110,6 +114,7 @@ impl Client {
             return;
         }
         if let Ok((reply, position)) = attempt().await {
+            self.heard.note(call.group, position);
             self.history.answer(call, Answer::Reply(reply, position));
         }
     }

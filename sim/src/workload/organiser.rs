@@ -37,7 +37,7 @@ pub async fn organise(client: Client, options: Options, shop: Shop, dice: Dice) 
         }
     }
     let last_orders = tokio::time::Instant::now() + options.chaos * 3 / 4;
-    while shop.stage() < Stage::Closing {
+    while shop.stage() < Stage::Closing && !shop.is_organiser_idle {
         organiser.pause(200, 1_500).await;
         let index = organiser.dice.index(house.showtimes.len());
         let showtime = house.showtimes[index];

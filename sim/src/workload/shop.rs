@@ -4,6 +4,7 @@ use crate::history::{History, Sent};
 use crate::web_state::Web;
 use std::sync::atomic::{AtomicBool, AtomicU8, Ordering};
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 use vestibule_engine::{EventId, HoldId, OrganisationId, SeatMap, ShowtimeId, VenueId};
 
 /// How far a run has come, for its clients.
@@ -30,6 +31,8 @@ pub struct Shop {
     stage: Arc<AtomicU8>,
     /// Whether enough was sold for the run to prove anything.
     has_sold: Arc<AtomicBool>,
+    /// Whether organisers leave the sale alone once it is open.
+    pub(crate) is_organiser_idle: bool,
     /// The hold of some buyer.
     some_hold: Arc<Mutex<Option<HoldId>>>,
     /// Events that sinks were sent and that no checker has seen yet.
@@ -41,7 +44,7 @@ impl Shop {
     pub fn new(history: History) -> Self {
         let web = Web::new(history.trace());
         let (house, stage, has_sold, some_hold, sent) = Default::default();
-        Self { history, web, house, stage, has_sold, some_hold, sent }
+        Self { history, web, house, stage, has_sold, is_organiser_idle: false, some_hold, sent }
     }
 
     /// How far the run has come.
@@ -72,6 +75,16 @@ impl Shop {
     /// What is on sale.
     pub fn house(&self) -> Option<Arc<House>> {
         self.house.lock().expect("no holder of this lock panics").clone()
+    }
+
+    /// What is on sale, as soon as it is.
+    pub(crate) async fn await_house(&self) -> Arc<House> {
+        loop {
+            match self.house() {
+                Some(house) => return house,
+                None => tokio::time::sleep(Duration::from_millis(50)).await,
+            }
+        }
     }
 
     /// Shows a hold to other buyers. Returns the one that was shown before.

@@ -1,0 +1,80 @@
+//! A kiosk sells one seat to each person who walks up, although it is killed and cut off like any machine. With
+//! `KIOSK_FORGETS=1` it makes new idempotency keys whenever it starts: a bug to find with `sweep`, and to `shrink`.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::{cell::RefCell, process::ExitCode, rc::Rc, time::Duration};
+use tokio::time::sleep;
+use vestibule_client::{BestSeats, Error, HoldRequest, IdempotencyKey, ShowtimeId, Token};
+use vestibule_engine::Event;
+use vestibule_sim::{Checker, HostResult, Look, Site};
+
+/// What outlives the kiosk's process: who stands at the counter, and for whom each order was placed.
+#[derive(Clone, Default)]
+struct Stall(Rc<RefCell<Option<(u64, Token)>>>, Rc<RefCell<BTreeMap<String, u64>>>);
+
+async fn kiosk(site: Site, Stall(counter, book): Stall) -> HostResult {
+    let (client, showtime) = (site.client(), ShowtimeId(site.house().await.showtimes[0].to_string()));
+    let wish = HoldRequest::Best { best: BestSeats { quantity: 1, ..BestSeats::default() } };
+    let salt = std::env::var("KIOSK_FORGETS").map_or(0, |_| site.dice("salt").number());
+    loop {
+        sleep(Duration::from_millis(300)).await;
+        let Some((person, guest)) = counter.borrow().clone() else { continue };
+        let key = |step| IdempotencyKey::new(format!("{step}-{person}-{salt}")).expect("it is short");
+        let selling = async {
+            let hold = client.hold(&guest, &showtime, &wish, &key("hold")).await?;
+            let order = client.order(&guest, &hold.hold_id, "kiosk@example.org", &key("order")).await?;
+            book.borrow_mut().insert(order.order_id.to_string(), person);
+            client.pay(&guest, &order.order_id, "tok_ok", &key("pay")).await
+        };
+        let sold = selling.await.map(|payment| payment.status);
+        site.note(format!("person {person}: {sold:?}"));
+        if !sold.is_err_and(|error: Error| error.is_worth_repeating() || error.is_outcome_unknown()) {
+            sleep(Duration::from_secs(1)).await; // The printer takes a while.
+            counter.take();
+        }
+    }
+}
+
+async fn people(site: Site, Stall(counter, _): Stall) -> HostResult {
+    let (client, mut person) = (site.client(), 0);
+    while !site.is_closing() || counter.borrow().is_some() {
+        if counter.borrow().is_none()
+            && let Ok(guest) = client.guest().await
+        {
+            person += 1;
+            counter.replace(Some((person, guest.access_token)));
+        }
+        sleep(Duration::from_millis(50)).await;
+    }
+    Ok(())
+}
+
+/// Nobody gets two seats, as the cluster's log tells it. It keeps those who have one.
+struct OneEach(Stall, BTreeSet<u64>);
+
+impl Checker for OneEach {
+    fn name(&self) -> &'static str {
+        "one each"
+    }
+
+    fn observe(&mut self, look: &Look) -> Result<(), String> {
+        for record in look.played.iter().flat_map(|entry| entry.events()) {
+            let Event::OrderCompleted { order, .. } = record.event else { continue };
+            if let Some(person) = self.0.1.borrow().get(&order.to_string()).filter(|person| !self.1.insert(**person)) {
+                return Err(format!("person {person} gets a second seat, by {order}"));
+            }
+        }
+        Ok(())
+    }
+}
+
+fn main() -> ExitCode {
+    let stall = Stall::default();
+    let (street, watched) = (stall.clone(), stall.clone());
+    vestibule_sim::simulation!()
+        .settings("line = none\ntuning = usual")
+        .service("kiosk", move |site| kiosk(site, stall.clone()))
+        .workload("people", move |site| people(site, street.clone()))
+        .check(OneEach(watched, BTreeSet::new()))
+        .main()
+}

@@ -1,0 +1,45 @@
+//! What is due happens within a bound while a healthy leader exists, whether or not anybody asks for anything.
+
+use super::{Health, time_of};
+use std::collections::BTreeMap;
+use std::time::Duration;
+use vestibule_engine::{GroupId, Timestamp};
+
+/// How long a new leader may take until it has compared clocks and its followers have caught up.
+const SETTLING: Duration = Duration::from_secs(2);
+/// How late something may be: clocks are a little off, and an entry has to be agreed on.
+const LATE_MAX: Duration = Duration::from_millis(750);
+
+pub(super) fn check(now: Duration, health: &Health, due: &BTreeMap<GroupId, Timestamp>) -> Result<(), String> {
+    for (group, since) in &health.led_since {
+        if let Some(due) = due.get(group).map(|due| time_of(*due))
+            && now > due.max(*since + SETTLING) + LATE_MAX
+        {
+            let (late, led) = (now - due, now - *since);
+            return Err(format!(
+                "{group}: something has been due for {late:?}, and its leader has been well for {led:?}"
+            ));
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::clock::EPOCH;
+
+    #[test]
+    fn what_a_healthy_leader_leaves_undone_is_noticed() {
+        let due = BTreeMap::from([(GroupId(1), Timestamp(EPOCH.as_millis() as u64 + 10_000))]);
+        let check = |now, led_since: Option<u64>| {
+            let led_since = led_since.map(|since| (GroupId(1), Duration::from_millis(since))).into_iter().collect();
+            check(Duration::from_millis(now), &Health { led_since, ..Health::default() }, &due)
+        };
+        check(10_750, Some(0)).expect("in time");
+        check(10_751, Some(0)).expect_err("late");
+        check(30_000, None).expect("nobody leads");
+        check(30_000, Some(28_000)).expect("the leader is new");
+        check(30_000, Some(27_000)).expect_err("it has had its time");
+    }
+}

@@ -1,0 +1,119 @@
+//! What a gateway shows of a line and of seats is no older than its settings allow, while all is well. And whatever
+//! breaks, it never shows an older line than it has shown before.
+
+use super::Health;
+use crate::checkers::Look;
+use crate::visits::{Event, Said};
+use std::collections::BTreeMap;
+use std::time::Duration;
+use vestibule_engine::{Sequence, ShowtimeId};
+use vestibule_gateway::GatewayConfig;
+
+/// How long gateways may take after a fault to notice connections that are dead, and to open new ones.
+const SETTLING: Duration = Duration::from_secs(5);
+/// How long an event may take from the leader to a gateway.
+const WAY_MAX: Duration = Duration::from_millis(750);
+/// While a gateway fetches a new status, it shows one of up to this many times the age that is set.
+const STALE_FACTOR: u32 = 4;
+
+/// A gateway in one of its lives, and a showtime.
+type Source = ((usize, u64), ShowtimeId);
+
+pub(super) struct Fresh {
+    line_age_max: Duration,
+    seats_age_max: Duration,
+    /// When each event of a showtime was first applied.
+    events: BTreeMap<ShowtimeId, Vec<(Duration, Sequence)>>,
+    /// When clients had been shown which line, each newer than the one before.
+    shown: BTreeMap<Source, Vec<(Duration, Sequence)>>,
+}
+
+/// The last sequence from before a time, and when it came.
+fn last_before(list: Option<&Vec<(Duration, Sequence)>>, time: Duration) -> Option<(Duration, Sequence)> {
+    let list = list?;
+    list[..list.partition_point(|(at, _)| *at < time)].last().copied()
+}
+
+impl Fresh {
+    pub(super) fn new(config: &GatewayConfig) -> Self {
+        Self {
+            line_age_max: config.status_age_max * STALE_FACTOR + WAY_MAX,
+            seats_age_max: config.seats_age_max + WAY_MAX,
+            events: BTreeMap::new(),
+            shown: BTreeMap::new(),
+        }
+    }
+
+    pub(super) fn observe(&mut self, look: &Look, health: &Health) -> Result<(), String> {
+        for record in look.played.iter().flat_map(|played| played.events()) {
+            if let Some(showtime) = record.showtime {
+                self.events.entry(showtime).or_default().push((look.at, record.sequence));
+            }
+        }
+        for event in &look.visits {
+            let Event::Ended { visit, said, through, at } = event else { continue };
+            let (what, showtime, sequence, age_max) = match said {
+                Said::Line(seen) => ("line", seen.showtime, seen.sequence, self.line_age_max),
+                Said::Seats(seen) => ("seats", seen.showtime, seen.sequence, self.seats_age_max),
+                _ => continue,
+            };
+            let shown = || format!("visit @{} was shown the {what} of {showtime} as of event {sequence}", visit.number);
+            if health.calm_since.is_some_and(|since| visit.at >= since + SETTLING)
+                && let Some((made, owed)) = last_before(self.events.get(&showtime), visit.at.saturating_sub(age_max))
+                && sequence < owed
+            {
+                return Err(format!("{}, and event {owed} was {:?} old", shown(), visit.at - made));
+            }
+            if let (Said::Line(_), Some(gateway)) = (said, through) {
+                let before = last_before(self.shown.get(&(*gateway, showtime)), visit.at);
+                if let Some((_, before)) = before.filter(|(_, before)| sequence < *before) {
+                    return Err(format!("{}, after gateway {} had shown it as of {before}", shown(), gateway.0));
+                }
+                let shown = self.shown.entry((*gateway, showtime)).or_default();
+                shown.extend(shown.last().is_none_or(|(_, last)| *last < sequence).then_some((*at, sequence)));
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::checkers::stage::{Stage, blank_visit, visit_of};
+    use crate::visits::{LineSeen, Visit};
+
+    /// A visit of the line at gateway 1 in this life, this many seconds after the beginning.
+    fn seen(showtime: ShowtimeId, seconds: usize, life: u64, sequence: Sequence) -> Look {
+        let visit = Visit { number: 500 * seconds, through: Some((1, life)), ..blank_visit() };
+        let said = Said::Line(LineSeen { showtime, sequence, cursor: 0, joined: 0, entrants: 0 });
+        Look { visits: visit_of(visit, said).into(), ..Look::default() }
+    }
+
+    #[test]
+    fn an_old_line_is_noticed_while_all_is_well() {
+        let mut stage = Stage::without_line();
+        let made = Look { at: Duration::from_secs(9), ..stage.open() };
+        let see = |seconds, sequence, calm_since: Option<u64>| {
+            let health = Health { calm_since: calm_since.map(Duration::from_secs), ..Health::default() };
+            let mut checker = Fresh::new(&GatewayConfig::default());
+            checker.observe(&made, &health)?;
+            checker.observe(&seen(stage.showtime(), seconds, 1, sequence), &health)
+        };
+        see(10, 0, Some(0)).expect("it may be a second old");
+        see(11, 0, Some(0)).expect_err("it may not be two");
+        see(11, 99, Some(0)).expect("it is new");
+        see(11, 0, None).expect("something is broken");
+        see(11, 0, Some(7)).expect("something was broken just now");
+    }
+
+    #[test]
+    fn a_line_that_goes_back_is_noticed() {
+        let (showtime, mut checker) = (Stage::without_line().showtime(), Fresh::new(&GatewayConfig::default()));
+        let mut see =
+            |seconds, life, sequence| checker.observe(&seen(showtime, seconds, life, sequence), &Health::default());
+        see(1, 1, 7).expect("the first");
+        see(2, 2, 6).expect("a gateway that has started anew has heard nothing");
+        see(3, 1, 6).expect_err("it had shown more");
+    }
+}

@@ -1,0 +1,104 @@
+//! No money stays under way: while all is well, gateways pay back what is due and learn what became of every payment
+//! that was begun, although no request waits for either.
+
+use super::{Health, time_of};
+use crate::checkers::Look;
+use crate::visits::{Charged, Event};
+use std::collections::BTreeSet;
+use std::time::Duration;
+use vestibule_engine::{GroupId, MoneyUnderWay, OrderId, PaymentOutcome, ShardAnswer, ShardQuery};
+
+/// A gateway may still wait half a minute for a call to the provider from before, and makes a round every five seconds.
+const LATE_MAX: Duration = Duration::from_secs(40);
+/// How long gateways wait before they give up a payment that the provider has not heard of.
+const UNHEARD_AFTER: Duration = Duration::from_secs(60);
+/// How often the groups are asked.
+const LOOK_EVERY: Duration = Duration::from_millis(200);
+
+#[derive(Default)]
+pub(crate) struct Refunds {
+    /// Orders for which the provider took money. The buyers of all others record their refunds themselves.
+    charged: BTreeSet<OrderId>,
+    next: Duration,
+    well_since: Option<Duration>,
+    is_done: bool,
+}
+
+impl Refunds {
+    /// Whether no money was under way at the last look.
+    pub(crate) fn is_done(&self) -> bool {
+        self.is_done
+    }
+
+    pub(super) fn observe(&mut self, look: &Look, health: &Health) -> Result<(), String> {
+        for event in &look.visits {
+            if let Event::Charged(Charged { order, outcome: PaymentOutcome::Succeeded, .. }) = event {
+                self.charged.insert(*order);
+            }
+        }
+        let is_well = health.is_provider_well && health.calm_since.is_some();
+        self.well_since = is_well.then(|| self.well_since.unwrap_or(look.at));
+        self.is_done &= is_well;
+        let Some(since) = self.well_since.filter(|_| look.at >= self.next) else { return Ok(()) };
+        (self.next, self.is_done) = (look.at + LOOK_EVERY, true);
+        for MoneyUnderWay { order, payment, refund } in under_way(look) {
+            let payment = payment.map(|(id, begun)| (id, time_of(begun) + UNHEARD_AFTER, "has had no outcome"));
+            let refund = refund.filter(|_| self.charged.contains(&order.order));
+            let refund = refund.map(|due| (due.refund, time_of(due.from), "has not been paid back"));
+            for (id, due, what) in payment.into_iter().chain(refund) {
+                self.is_done = false;
+                if look.at > due.max(since) + LATE_MAX {
+                    return Err(format!("{id} of {} {what}, although all has been well for {LATE_MAX:?}", order.order));
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+/// The first page of what each shard's leader has under way.
+fn under_way(look: &Look) -> impl Iterator<Item = MoneyUnderWay> {
+    let leads =
+        |node, group| look.nodes.get(node).and_then(|seen| seen.groups.get(group)).is_some_and(|it| it.is_leader);
+    let leaders =
+        look.replicas.iter().filter(move |((node, group), _)| *group != GroupId::DIRECTORY && leads(node, group));
+    leaders.flat_map(|(_, replica)| match replica.ask(&ShardQuery::PaymentsUnderWay { after: None, limit: 100 }) {
+        Ok(ShardAnswer::PaymentsUnderWay(page)) => page,
+        _ => Vec::new(),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::checkers::NodeLook;
+    use crate::checkers::stage::{PRICE, Stage};
+    use vestibule_engine::{LEVEL_MAX, PaymentId, RaiseLevel, SeatId, ShardCommand, UserId};
+    use vestibule_raft::node::inspect::GroupView;
+
+    #[test]
+    fn a_refund_that_stalls_is_noticed() {
+        let mut stage = Stage::without_line();
+        stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
+        stage.open();
+        stage.hold(UserId(7), &[SeatId(0)]);
+        stage.place(UserId(7), 1);
+        stage.pay(1, 1, PRICE.amount);
+        stage.pay(1, 2, PRICE.amount);
+        let (committed, applied, voters, quorums, promised, matched) = Default::default();
+        let view = GroupView { term: 1, is_leader: true, committed, applied, voters, quorums, promised, matched };
+        let nodes = [(1, NodeLook { groups: [(stage.group(), view)].into(), ..NodeLook::default() })];
+        let (order, outcome) = (OrderId::new(stage.group(), 1), PaymentOutcome::Succeeded);
+        let after = |seconds, is_provider_well| {
+            let health = Health { calm_since: Some(Duration::ZERO), is_provider_well, ..Health::default() };
+            let visits = vec![Event::Charged(Charged { payment: PaymentId(2), order, amount: PRICE, outcome })];
+            let look = Look { visits, nodes: nodes.clone().into(), replicas: stage.replicas(&[1]), ..Look::default() };
+            let mut checker = Refunds::default();
+            checker.observe(&look, &health)?;
+            checker.observe(&Look { at: Duration::from_secs(seconds), ..look }, &health).map(|()| checker.is_done())
+        };
+        assert_eq!(after(40, true), Ok(false));
+        after(41, true).expect_err("it stalls");
+        after(41, false).expect("the provider may not answer");
+    }
+}

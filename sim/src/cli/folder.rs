@@ -1,0 +1,220 @@
+//! A folder in which sweeps keep what they have found.
+//!
+//! ```text
+//!   records.json              all that is known; it is replaced as a whole, so a kill leaves the old or the new one
+//!   index.html                the same for people
+//!   failures/COMMIT-SEED/     what the seed printed, its page, its smallest scenario, and the page of that
+//! ```
+
+use crate::story::page;
+use rustix::time::{ClockId, clock_gettime};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use std::fs::{self, File};
+use std::io::{self, Write as _};
+use std::path::{Path, PathBuf};
+
+const RECORDS: &str = "records.json";
+/// How many seeds that fail in the same way at one commit are kept. More are only counted.
+const SAME_WAY_MAX: usize = 3;
+/// How many failures are kept in all. The oldest go first.
+const FAILURES_MAX: usize = 200;
+/// The most characters of a failure in the records. Its folder has all of it.
+const WHAT_LEN_MAX: usize = 600;
+
+/// The files of a failure, in the order in which they are made.
+pub(super) const OUTPUT: &str = "output.txt";
+pub(super) const PAGE: &str = "run.html";
+pub(super) const SMALLEST: &str = "smallest.txt";
+pub(super) const SMALLEST_PAGE: &str = "smallest.html";
+
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub(super) struct Records {
+    written: String,
+    /// No seed from this one on has been begun.
+    next: u64,
+    /// Seeds that were begun and have no result.
+    open: BTreeSet<u64>,
+    pub(super) streak: Streak,
+    commits: Vec<Commit>,
+    pub(super) failures: Vec<Failure>,
+}
+
+/// The seeds that have passed since the last one failed, and the commit that the first of them was played at.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub(super) struct Streak {
+    pub(super) commit: String,
+    pub(super) passed: u64,
+}
+
+#[derive(Debug, Default, Serialize, Deserialize)]
+struct Commit {
+    commit: String,
+    began: String,
+    first: u64,
+    last: u64,
+    passed: u64,
+    failed: u64,
+    simulated_ms: u64,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct Failure {
+    pub(super) seed: u64,
+    pub(super) commit: String,
+    when: String,
+    what: String,
+    way: String,
+    pub(super) folder: String,
+    /// Those that are there, and those that are still to be made.
+    pub(super) files: Vec<String>,
+    pub(super) todo: Vec<String>,
+}
+
+/// An open folder. Only one process has it at a time.
+pub(super) struct Folder {
+    pub(super) path: PathBuf,
+    pub(super) records: Records,
+    commit: String,
+    /// Open seeds of an earlier sweep, which are played again.
+    left: Vec<u64>,
+    _lock: File,
+}
+
+impl Folder {
+    /// Opens a folder for seeds of this commit. A new one begins with the seed `first`.
+    pub(super) fn open(path: &Path, first: u64, commit: &str) -> io::Result<Self> {
+        fs::create_dir_all(path)?;
+        if !path.join(RECORDS).exists() && path.join("index.html").exists() {
+            return Err(io::Error::other("it has an index.html that no sweep has made"));
+        }
+        let lock = File::create(path.join("lock"))?;
+        lock.try_lock().map_err(|_| io::Error::other("another sweep plays into it"))?;
+        let mut records: Records = match fs::read(path.join(RECORDS)) {
+            Ok(bytes) => {
+                serde_json::from_slice(&bytes).map_err(|error| io::Error::other(format!("{RECORDS}: {error}")))?
+            }
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Records { next: first, ..Records::default() },
+            Err(error) => return Err(error),
+        };
+        // With another commit a seed is another run.
+        records.failures.iter_mut().filter(|failure| failure.commit != commit).for_each(|failure| failure.todo.clear());
+        if records.streak.passed == 0 {
+            commit.clone_into(&mut records.streak.commit);
+        }
+        let left = records.open.iter().rev().copied().collect();
+        Ok(Self { path: path.to_owned(), records, commit: commit.to_owned(), left, _lock: lock })
+    }
+
+    /// The next seed to play. It is open from now on.
+    pub(super) fn take_seed(&mut self) -> u64 {
+        self.left.pop().unwrap_or_else(|| {
+            let seed = self.records.next;
+            self.records.next = seed.wrapping_add(1);
+            self.records.open.insert(seed);
+            seed
+        })
+    }
+
+    pub(super) fn note_passed(&mut self, seed: u64, simulated_ms: u64) {
+        self.records.streak.passed += 1;
+        let commit = self.close(seed);
+        (commit.passed, commit.simulated_ms) = (commit.passed + 1, commit.simulated_ms + simulated_ms);
+    }
+
+    /// Notes a seed that failed. Without a `way` it is no finding that could be shrunk.
+    pub(super) fn note_failed(&mut self, seed: u64, what: &str, way: Option<&str>, output: &str) -> io::Result<()> {
+        self.close(seed).failed += 1;
+        self.records.streak = Streak { commit: self.commit.clone(), passed: 0 };
+        let todo = way.iter().flat_map(|_| [PAGE, SMALLEST, SMALLEST_PAGE]).map(str::to_owned).collect();
+        let (way, commit, failures) =
+            (way.unwrap_or_default().to_owned(), self.commit.clone(), &mut self.records.failures);
+        if failures.iter().filter(|failure| failure.commit == commit && failure.way == way).count() >= SAME_WAY_MAX {
+            return Ok(());
+        }
+        let folder = format!("failures/{commit}-{seed}");
+        fs::create_dir_all(self.path.join(&folder))?;
+        fs::write(self.path.join(&folder).join(OUTPUT), output)?;
+        let (what, files) = (what.chars().take(WHAT_LEN_MAX).collect(), vec![OUTPUT.to_owned()]);
+        failures.push(Failure { seed, commit, when: time_of_day(), what, way, folder, files, todo });
+        if failures.len() > FAILURES_MAX {
+            let Failure { commit, seed, .. } = failures.remove(0);
+            // Somebody may have taken it away already.
+            let _ = fs::remove_dir_all(self.path.join(format!("failures/{commit}-{seed}")));
+        }
+        Ok(())
+    }
+
+    /// A seed has its result. Returns the counts of this commit.
+    fn close(&mut self, seed: u64) -> &mut Commit {
+        self.records.open.remove(&seed);
+        let commits = &mut self.records.commits;
+        if commits.last().is_none_or(|last| last.commit != self.commit) {
+            commits.push(Commit {
+                commit: self.commit.clone(),
+                began: time_of_day(),
+                first: seed,
+                ..Commit::default()
+            });
+        }
+        let commit = commits.last_mut().expect("there is one now");
+        (commit.first, commit.last) = (commit.first.min(seed), commit.last.max(seed));
+        commit
+    }
+
+    /// Writes the records and the page.
+    pub(super) fn save(&mut self) -> io::Result<()> {
+        self.records.written = time_of_day();
+        self.replace(RECORDS, &serde_json::to_vec_pretty(&self.records)?)?;
+        self.replace("index.html", page::of_folder(&self.records).map_err(io::Error::other)?.as_bytes())
+    }
+
+    fn replace(&self, name: &str, bytes: &[u8]) -> io::Result<()> {
+        let new = self.path.join(format!("{name}.new"));
+        let mut file = File::create(&new)?;
+        file.write_all(bytes)?;
+        file.sync_data()?;
+        fs::rename(new, self.path.join(name))
+    }
+}
+
+/// The real one: `std::time` stands still in this program.
+fn time_of_day() -> String {
+    let now = jiff::Timestamp::from_second(clock_gettime(ClockId::Realtime).tv_sec).unwrap_or_default();
+    now.strftime("%Y-%m-%d %H:%M UTC").to_string()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_folder_goes_on_where_it_was_killed_and_counts_across_commits() {
+        let path = tempfile::tempdir().expect("a folder");
+        let open = |commit| Folder::open(path.path(), 5, commit);
+        let mut folder = open("aaa").expect("it is new");
+        assert!(open("aaa").is_err_and(|error| error.to_string().contains("another sweep")));
+        let seeds = [(); 3].map(|()| folder.take_seed());
+        folder.note_passed(6, 1_000);
+        folder.save().expect("it can be written");
+        drop(folder);
+        let mut folder = open("bbb").expect("it is free");
+        assert_eq!((seeds, [(); 3].map(|()| folder.take_seed())), ([5, 6, 7], [5, 7, 8]));
+        folder.note_passed(5, 1_000);
+        folder.save().expect("it can be written");
+        let page = || fs::read_to_string(path.path().join("index.html")).expect("a page");
+        assert!(page().contains("2 seeds have passed in a row since commit aaa"));
+        (7..12).for_each(|seed| folder.note_failed(seed, "<b>wrong", Some("so"), "").expect("it can be written"));
+        folder.save().expect("it can be written");
+        assert_eq!(folder.records.failures.len(), SAME_WAY_MAX);
+        assert!(page().contains("0 seeds have passed in a row since commit bbb") && page().contains("5 failed"));
+        assert!(!page().contains("<b>"));
+    }
+
+    #[test]
+    fn records_that_cannot_be_read_are_left_alone() {
+        let path = tempfile::tempdir().expect("a folder");
+        fs::write(path.path().join(RECORDS), "{").expect("it can be written");
+        assert!(Folder::open(path.path(), 1, "aaa").is_err_and(|error| error.to_string().contains(RECORDS)));
+    }
+}

@@ -1,0 +1,130 @@
+//! `vestibule-sim sweep --into FOLDER`: plays on where the folder stopped, and shrinks what fails.
+
+use super::folder::{Folder, PAGE, SMALLEST};
+use super::process::{self, PAUSE, Playing, now};
+use super::verdict::{Fall, Verdict, simulated_ms};
+use std::io;
+use std::path::Path;
+use std::process::{Command, ExitCode, Output};
+use std::time::Duration;
+
+/// A line is printed after this many seeds in a row have passed.
+const LINE_EVERY: u64 = 100;
+
+/// How much is played.
+pub(super) struct Bounds {
+    /// `None` for ever.
+    pub(super) seeds: Option<u64>,
+    /// From when on no seed is begun.
+    pub(super) deadline: Option<Duration>,
+    pub(super) jobs: usize,
+    /// How long one run may take.
+    pub(super) patience: Duration,
+    pub(super) shrink_minutes: u64,
+}
+
+/// What a process does.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Job {
+    Play(u64),
+    /// Makes the next file of the failure of this seed.
+    LookInto(u64),
+}
+
+pub(super) fn main(path: &Path, first: u64, bounds: &Bounds) -> io::Result<ExitCode> {
+    let mut folder = Folder::open(path, first, process::commit())?;
+    folder.save()?;
+    say!("the results are in {}", path.join("index.html").display());
+    let (mut jobs, mut begun, mut has_failed) = (Vec::<(Job, Playing)>::new(), 0, false);
+    loop {
+        while jobs.len() < bounds.jobs {
+            // One failure at a time, so that seeds are played meanwhile.
+            let is_looking = jobs.iter().any(|(job, _)| matches!(job, Job::LookInto(_)));
+            if let Some((seed, command)) = next_file(&folder, bounds)?.filter(|_| !is_looking) {
+                jobs.push((Job::LookInto(seed), Playing::begin(command)?));
+            } else if bounds.seeds.is_none_or(|seeds| begun < seeds) && bounds.deadline.is_none_or(|end| now() < end) {
+                let seed = folder.take_seed();
+                jobs.push((Job::Play(seed), Playing::begin(process::elsewhere(seed)?)?));
+                begun += 1;
+            } else {
+                break;
+            }
+        }
+        if jobs.is_empty() {
+            break;
+        }
+        std::thread::sleep(PAUSE);
+        for (job, playing) in std::mem::take(&mut jobs) {
+            let shrinking =
+                Duration::from_secs(if matches!(job, Job::Play(_)) { 0 } else { 60 * bounds.shrink_minutes });
+            match (job, playing.poll(bounds.patience + shrinking)) {
+                (_, Err(still)) => {
+                    jobs.push((job, still));
+                    continue;
+                }
+                (Job::Play(seed), Ok(ended)) => has_failed |= !note(&mut folder, seed, ended)?,
+                (Job::LookInto(seed), Ok(_)) => note_file(&mut folder, seed),
+            }
+            folder.save()?;
+        }
+    }
+    tell_streak(&folder);
+    Ok(if has_failed { ExitCode::FAILURE } else { ExitCode::SUCCESS })
+}
+
+fn tell_streak(folder: &Folder) {
+    say!("passed in a row since commit {}: {}", folder.records.streak.commit, folder.records.streak.passed);
+}
+
+/// Notes how a seed ended. Returns whether it passed.
+fn note(folder: &mut Folder, seed: u64, ended: io::Result<Output>) -> io::Result<bool> {
+    let (is_success, text) = match ended {
+        Ok(Output { status, stdout, stderr }) => {
+            let text = String::from_utf8_lossy(&[stdout, stderr].concat()).into_owned();
+            (status.success(), if status.success() { text } else { format!("{text}\nFAILED with {status}\n") })
+        }
+        Err(error) => (false, format!("FAILED {error}\n")),
+    };
+    if Verdict::of(is_success, &text) == Verdict::Passed {
+        folder.note_passed(seed, simulated_ms(&text));
+        if folder.records.streak.passed.is_multiple_of(LINE_EVERY) {
+            tell_streak(folder);
+        }
+        return Ok(true);
+    }
+    let what = text.lines().find_map(|line| line.strip_prefix("FAILED ")).unwrap_or("without a word");
+    say!("seed {seed}: FAILED {what}");
+    folder.note_failed(seed, what, Fall::of(&text).map(|fall| fall.way).as_deref(), &text).map(|()| false)
+}
+
+/// The seed of a failure that lacks a file, and the command that makes it.
+fn next_file(folder: &Folder, bounds: &Bounds) -> io::Result<Option<(u64, Command)>> {
+    let Some(failure) = folder.records.failures.iter().find(|failure| !failure.todo.is_empty()) else {
+        return Ok(None);
+    };
+    let (seed, path, file) = (failure.seed.to_string(), folder.path.join(&failure.folder), &*failure.todo[0]);
+    let minutes = bounds.shrink_minutes.to_string();
+    let mut command = match file {
+        PAGE => process::again(["explain", &seed, "--html"])?,
+        SMALLEST => process::again(["shrink", &seed, "--jobs", "1", "--minutes", &minutes, "--into"])?,
+        _ => {
+            let mut command = process::again(["explain", "--scenario"])?;
+            command.arg(path.join(SMALLEST)).arg("--html");
+            command
+        }
+    };
+    command.arg(path.join(file));
+    Ok(Some((failure.seed, command)))
+}
+
+/// The process that was to make the next file of a failure has ended.
+fn note_file(folder: &mut Folder, seed: u64) {
+    let found = folder.records.failures.iter_mut().find(|failure| failure.seed == seed && !failure.todo.is_empty());
+    let Some(failure) = found else { return };
+    let file = failure.todo.remove(0);
+    let path = folder.path.join(&failure.folder).join(&file);
+    if path.metadata().is_ok_and(|file| file.len() > 0) {
+        say!("seed {seed}: {}", path.display());
+        failure.files.push(file);
+    }
+}

@@ -1,0 +1,125 @@
+//! This process and those that it starts. Every run has one of its own.
+
+use rustix::time::{ClockId, clock_gettime};
+use std::ffi::OsStr;
+use std::fmt;
+use std::io::{self, Write as _};
+use std::os::unix::process::CommandExt as _;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Output, Stdio};
+use std::thread::JoinHandle;
+use std::time::Duration;
+
+/// Prints a line. A closed pipe is ignored.
+pub(super) fn say(line: fmt::Arguments<'_>) {
+    // An error means that nobody reads the output. The exit status still tells the result.
+    let _ = writeln!(io::stdout(), "{line}");
+}
+
+/// The commit that this was built from, with a mark if the sources had been changed.
+pub(super) fn commit() -> &'static str {
+    env!("VESTIBULE_COMMIT")
+}
+
+/// This program once more, with the bug that is planted here.
+pub(super) fn again<A: AsRef<OsStr>>(args: impl IntoIterator<Item = A>) -> io::Result<Command> {
+    // This stays the same program even if a new one is built meanwhile.
+    let own = Some(PathBuf::from("/proc/self/exe")).filter(|own| own.exists());
+    let mut command = Command::new(own.map_or_else(std::env::current_exe, Ok)?);
+    command.arg0(std::env::args_os().next().unwrap_or_default()).args(args).stdin(Stdio::null());
+    command.envs(vestibule_planted::planted().map(|bug| (vestibule_planted::VARIABLE, bug)));
+    Ok(command)
+}
+
+/// A command that plays a seed in a process of its own.
+pub(super) fn elsewhere(seed: u64) -> io::Result<Command> {
+    again(["run", "--seed", &seed.to_string()])
+}
+
+/// What somebody types to call this program with these arguments.
+pub(super) fn typed(args: &str) -> String {
+    let called = std::env::args_os().next().unwrap_or_default();
+    let is_ours = Path::new(&called).ends_with("vestibule-sim") && !vestibule_planted::IS_COPY;
+    // The profile must be the same: debug assertions may end a run, or change it.
+    let profile = if cfg!(debug_assertions) { "" } else { " --release" };
+    let program =
+        if is_ours { format!("cargo run{profile} -p vestibule-sim --") } else { quoted(&called.to_string_lossy()) };
+    let bug = vestibule_planted::planted().map(|bug| format!(" --plant {bug}")).unwrap_or_default();
+    format!("{program} {args}{bug}")
+}
+
+/// A word as a shell needs it.
+pub(super) fn quoted(word: &str) -> String {
+    let is_plain = word.chars().all(|sign| sign.is_alphanumeric() || "-_./".contains(sign));
+    if is_plain { word.to_owned() } else { format!("'{}'", word.replace('\'', "'\\''")) }
+}
+
+/// The real time, not the simulated one.
+pub(super) fn now() -> Duration {
+    let now = clock_gettime(ClockId::Monotonic);
+    Duration::new(u64::try_from(now.tv_sec).unwrap_or(0), u32::try_from(now.tv_nsec).unwrap_or(0))
+}
+
+/// A process that plays a run, and since when.
+pub(super) struct Playing {
+    child: Child,
+    /// Threads that read its output, so that the process never blocks on a full pipe.
+    readers: [JoinHandle<io::Result<Vec<u8>>>; 2],
+    since: Duration,
+}
+
+/// Reads everything, on a thread of its own.
+fn read_all(mut from: impl io::Read + Send + 'static) -> JoinHandle<io::Result<Vec<u8>>> {
+    std::thread::spawn(move || {
+        let mut all = Vec::new();
+        from.read_to_end(&mut all).map(|_| all)
+    })
+}
+
+impl Playing {
+    /// Starts the process.
+    pub(super) fn begin(mut command: Command) -> io::Result<Self> {
+        let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
+        let (stdout, stderr) = child.stdout.take().zip(child.stderr.take()).ok_or(io::ErrorKind::BrokenPipe)?;
+        Ok(Self { child, readers: [read_all(stdout), read_all(stderr)], since: now() })
+    }
+
+    /// The output, if the process has ended. After `patience` it is killed, and the result is an error.
+    pub(super) fn poll(mut self, patience: Duration) -> Result<io::Result<Output>, Self> {
+        let is_late = now() - self.since > patience;
+        match self.child.try_wait() {
+            Ok(None) if !is_late => return Err(self),
+            Ok(None) => {
+                // Ignore errors: it may have ended at this very moment.
+                let _ = self.child.kill();
+                let _ = self.child.wait();
+                let reason = format!("it took longer than {} s", patience.as_secs());
+                return Ok(Err(io::Error::new(io::ErrorKind::TimedOut, reason)));
+            }
+            _ => {}
+        }
+        Ok(self.child.wait().and_then(|status| {
+            let [stdout, stderr] = self.readers.map(|reader| reader.join().unwrap_or_else(|_| Ok(Vec::new())));
+            Ok(Output { status, stdout: stdout?, stderr: stderr? })
+        }))
+    }
+
+    /// Ends it.
+    pub(super) fn stop(self) {
+        drop(self.poll(Duration::ZERO));
+    }
+
+    /// Waits for it, but no longer than `patience`.
+    pub(super) fn wait(mut self, patience: Duration) -> io::Result<Output> {
+        loop {
+            match self.poll(patience) {
+                Ok(output) => return output,
+                Err(still) => self = still,
+            }
+            std::thread::sleep(PAUSE);
+        }
+    }
+}
+
+/// How long to wait before the next look at processes.
+pub(super) const PAUSE: Duration = Duration::from_millis(20);

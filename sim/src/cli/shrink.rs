@@ -1,0 +1,171 @@
+//! `vestibule-sim shrink`: drops faults, buyers and time as long as a run fails in the same way.
+//!
+//! Any change makes all that follows another run, so a failure that needs luck is easily lost. When nothing smaller
+//! fails any more, everything is tried again with other luck.
+
+use super::play::{Planting, Program, Run, Which};
+use super::process::{self, Playing, now, quoted, typed};
+use super::smaller::{Candidate, candidates, cut};
+use super::verdict::Fall;
+use crate::plan::Plan;
+use crate::scenario::{Added, Script};
+use crate::sentence::Span;
+use std::collections::BTreeSet;
+use std::io;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+use std::time::Duration;
+
+#[derive(Debug, clap::Args)]
+pub(crate) struct Args {
+    #[command(flatten)]
+    which: Which,
+    /// Writes the smallest scenario to this file too, each time that a smaller one is found.
+    #[arg(long, value_name = "FILE")]
+    into: Option<PathBuf>,
+    /// Ends after this many minutes, with what it has then.
+    #[arg(long, default_value_t = 10)]
+    minutes: u64,
+    /// With how many other seeds of luck each smaller scenario is tried before it is given up.
+    #[arg(long, default_value_t = 2)]
+    tries: u64,
+    /// How many are played at once.
+    #[arg(long, default_value_t = 2)]
+    jobs: usize,
+    #[command(flatten)]
+    planting: Planting,
+}
+
+/// How long one run may take.
+const PATIENCE: Duration = Duration::from_secs(300);
+
+pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
+    args.planting.apply()?;
+    let run = program.choose(args.which.seed, args.which.scenario.as_deref())?;
+    let folder = tempfile::tempdir().map_err(|error| format!("there is no folder for temporary files: {error}"))?;
+    let mut shrinking = Shrinking::begin(args, &run, program.own.added(), folder.path())?;
+    let is_done = shrinking
+        .go_on(now() + Duration::from_secs(args.minutes.saturating_mul(60)))
+        .map_err(|error| error.to_string())?;
+    let end = if is_done { "nothing smaller fails so" } else { "time is up" };
+    eprintln!("after {} runs {end}; this fails with {}\n", shrinking.runs, shrinking.fall.what);
+    say!("{}", shrinking.smallest().to_string().trim_end());
+    let file = args.into.as_ref().map_or("FILE".to_owned(), |file| quoted(&file.to_string_lossy()));
+    eprintln!("\nexplain: {}", typed(&format!("explain --scenario {file} --html run.html")));
+    Ok(ExitCode::SUCCESS)
+}
+
+struct Shrinking<'a> {
+    args: &'a Args,
+    name: &'a str,
+    added: Added,
+    folder: &'a Path,
+    /// The smallest that fails, and how it does.
+    script: Script,
+    plan: Plan,
+    fall: Fall,
+    /// What has been played.
+    played: BTreeSet<String>,
+    runs: u64,
+}
+
+impl<'a> Shrinking<'a> {
+    /// Plays the run as it is, and has it written down.
+    fn begin(args: &'a Args, run: &'a Run, added: Added, folder: &'a Path) -> Result<Self, String> {
+        let written = folder.join("written.txt");
+        let played =
+            start(&run.script, &folder.join("first.txt"), Some(&written)).and_then(|playing| playing.wait(PATIENCE));
+        let text = String::from_utf8_lossy(&played.map_err(|error| error.to_string())?.stdout).into_owned();
+        let fall = Fall::of(&text).ok_or_else(|| match text.lines().find_map(|line| line.strip_prefix("FAILED ")) {
+            Some(why) => format!("{} shows no fault that could be made smaller: {why}", run.name),
+            None => format!("{} does not fail, so there is nothing to shrink", run.name),
+        })?;
+        eprintln!("{} fails with {}", run.name, fall.what);
+        let (script, plan, played) = (run.script.clone(), run.plan.clone(), BTreeSet::new());
+        let mut shrinking = Self { args, name: &run.name, added, folder, script, plan, fall, played, runs: 1 };
+        let script = Script::read(&std::fs::read_to_string(&written).map_err(|error| error.to_string())?)?;
+        let written = Candidate { change: "written down".to_owned(), script };
+        shrinking.keep().and_then(|()| shrinking.try_some(&[written])).map_err(|error| error.to_string())?;
+        Ok(shrinking)
+    }
+
+    /// Shrinks until nothing smaller fails, or until the deadline: then it returns `false`.
+    fn go_on(&mut self, deadline: Duration) -> io::Result<bool> {
+        // What did not help is not tried again until all else has been.
+        let (mut refused, mut luck, mut has_shrunk) = (BTreeSet::new(), 0, false);
+        while luck <= self.args.tries {
+            if now() >= deadline {
+                return Ok(false);
+            }
+            let all = candidates(&self.script, &self.plan).into_iter().filter(|it| !refused.contains(&it.change));
+            let lucky =
+                |it: Candidate| if luck == 0 { it } else { Candidate { script: it.script.with("seed", luck), ..it } };
+            let some: Vec<Candidate> = all.take(self.args.jobs.max(1)).map(lucky).collect();
+            if some.is_empty() {
+                luck = if std::mem::take(&mut has_shrunk) { 0 } else { luck + 1 };
+                refused.clear();
+            }
+            let taken = self.try_some(&some)?;
+            has_shrunk |= taken.is_some();
+            refused.extend(some.into_iter().take(taken.unwrap_or(usize::MAX)).map(|it| it.change));
+        }
+        Ok(true)
+    }
+
+    /// Plays these at once, and takes the first that fails in the same way. Returns which that was.
+    fn try_some(&mut self, some: &[Candidate]) -> io::Result<Option<usize>> {
+        let mut playing = Vec::new();
+        for (index, Candidate { script, .. }) in some.iter().enumerate() {
+            // It may name a node that is gone, or an `it` that nothing stands for any more.
+            let plan = Script::read(&script.to_string()).and_then(|script| script.plan(&self.added));
+            if let Some(plan) = plan.ok().filter(|_| !self.played.contains(&script.to_string())) {
+                playing.push((index, plan, start(script, &self.folder.join(format!("{index}.txt")), None)?));
+                self.runs += 1;
+            }
+        }
+        let mut taken = None;
+        for (index, plan, one) in playing {
+            if taken.is_some() {
+                one.stop();
+                continue;
+            }
+            let Candidate { change, script } = &some[index];
+            self.played.insert(script.to_string());
+            let fall = one.wait(PATIENCE).ok().and_then(|output| Fall::of(&String::from_utf8_lossy(&output.stdout)));
+            if let Some(fall) = fall.filter(|fall| fall.way == self.fall.way) {
+                self.script = cut(script, &plan, fall.into_sale);
+                (self.plan, self.fall) = (self.script.plan(&self.added).map_err(io::Error::other)?, fall);
+                eprintln!("  {:<44} {change}", self.size());
+                self.keep()?;
+                taken = Some(index);
+            }
+        }
+        Ok(taken)
+    }
+
+    fn size(&self) -> String {
+        let (options, steps) = (&self.plan.options, &self.script.steps);
+        let faults = steps.iter().filter(|step| step.sentence.kind().is_some()).count();
+        let buyers = options.buyers * options.gateways + options.web.visitors * options.web.hosts;
+        format!("faults: {faults}, buyers: {buyers}, sale: {}", Span(self.plan.sale))
+    }
+
+    fn smallest(&self) -> Script {
+        let about = format!("{}, shrunk at commit {}. It failed with {}", self.name, process::commit(), self.fall.what);
+        Script { about: about.chars().take(300).collect(), ..self.script.clone() }
+    }
+
+    fn keep(&self) -> io::Result<()> {
+        let Some(file) = &self.args.into else { return Ok(()) };
+        let named = |error: io::Error| io::Error::other(format!("{}: {error}", file.display()));
+        std::fs::write(file, self.smallest().to_string()).map_err(named)
+    }
+}
+
+/// Starts to play a script from this file. The run is written down in `written`.
+fn start(script: &Script, file: &Path, written: Option<&Path>) -> io::Result<Playing> {
+    std::fs::write(file, script.to_string())?;
+    let mut command = process::again(["run", "--scenario"])?;
+    command.arg(file).args(written.into_iter().flat_map(|written| [Path::new("--as-scenario"), written]));
+    Playing::begin(command)
+}

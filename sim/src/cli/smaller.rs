@@ -1,0 +1,150 @@
+//! Scenarios that are a little smaller than a given one.
+//!
+//! What buyers with a name do and what is expected always stays, and so do the times of a scenario that has either:
+//! without her payment Ann has no tickets, and that would be no finding.
+
+use crate::plan::{Plan, Step, When};
+use crate::scenario::Script;
+use crate::sentence::{Meaning, Span};
+use std::time::Duration;
+
+/// A smaller scenario, and what was changed.
+pub(super) struct Candidate {
+    pub(super) change: String,
+    pub(super) script: Script,
+}
+
+/// Times are not made shorter than this.
+const SPAN_MIN: Duration = Duration::from_millis(250);
+
+fn is_fault(step: &Step) -> bool {
+    matches!(step.sentence.meaning, Meaning::Fault(_))
+}
+
+/// All of them, those that take most away first.
+pub(super) fn candidates(script: &Script, plan: &Plan) -> Vec<Candidate> {
+    let faults: Vec<usize> = (0..script.steps.len()).filter(|index| is_fault(&script.steps[*index])).collect();
+    let without = |gone: &[usize]| {
+        let steps = script.steps.iter().enumerate().filter(|(index, _)| !gone.contains(index));
+        let change = match gone {
+            [one] => format!("without `{}`", script.steps[*one]),
+            _ => format!("without {} faults from `{}` on", gone.len(), script.steps[gone[0]]),
+        };
+        Candidate { change, script: Script { steps: steps.map(|(_, step)| step.clone()).collect(), ..script.clone() } }
+    };
+    let sizes = std::iter::successors(Some(faults.len()), |size| (*size > 1).then(|| size.div_ceil(2)));
+    let mut all: Vec<Candidate> =
+        sizes.filter(|size| *size > 0).flat_map(|size| faults.chunks(size)).map(without).collect();
+    all.extend(fewer(script, plan));
+    if faults.len() == script.steps.len() {
+        all.extend(shorter(script, plan));
+    }
+    all
+}
+
+/// With fewer buyers and machines, and with less that is unusual.
+fn fewer(script: &Script, plan: &Plan) -> Vec<Candidate> {
+    let options = &plan.options;
+    let counts = [
+        ("visitors", options.web.visitors, 0),
+        ("buyers", options.buyers, 0),
+        ("visitor machines", options.web.hosts, 1),
+        ("gateways", options.gateways, 1),
+        ("showtimes", options.showtimes, 1),
+        ("groups", options.groups as usize, 1),
+        ("nodes", options.nodes as usize, 3),
+        ("spares", options.spares as usize, 0),
+    ];
+    let mut values = Vec::new();
+    for (name, count, least) in counts {
+        let mut lower = vec![least, (count / 2).max(least), count.saturating_sub(1).max(least)];
+        lower.dedup();
+        values.extend(lower.into_iter().filter(|lower| *lower < count).map(|lower| (name, lower.to_string())));
+    }
+    let is_unset = |name| script.settings.contains_key("like") && !script.settings.contains_key(name);
+    let plainer = [
+        ("upgrade", "no", options.upgrade.is_some()),
+        ("clocks", "right", options.base_skew_ms.iter().any(|skew| *skew != 0)),
+        ("organiser", "idle", !plan.is_organiser_idle),
+        ("provider", "reliable", is_unset("provider")),
+        ("tuning", "usual", is_unset("tuning")),
+        ("line", "none", is_unset("line")),
+        ("lull", "0 s", !plan.lull.is_zero()),
+    ];
+    values.extend(
+        plainer.into_iter().filter(|(.., is_other)| *is_other).map(|(name, value, _)| (name, value.to_owned())),
+    );
+    let set =
+        |(name, value)| Candidate { change: format!("{name} = {value}"), script: script.clone().with(name, value) };
+    values.into_iter().map(set).collect()
+}
+
+/// With less time: before a fault, in it, and after the last one.
+fn shorter(script: &Script, plan: &Plan) -> Vec<Candidate> {
+    let half = |span: Duration| Duration::from_millis(span.as_millis() as u64 / 2);
+    let times: Vec<Duration> = script.steps.iter().filter_map(|step| step.when.time()).chain([plan.sale]).collect();
+    let mut all = Vec::new();
+    for (index, time) in times.iter().enumerate().rev() {
+        let gap = *time - index.checked_sub(1).map_or(Duration::ZERO, |before| times[before]);
+        for less in [gap.saturating_sub(SPAN_MIN), half(gap)].into_iter().filter(|less| *less >= SPAN_MIN) {
+            let mut script = script.clone().with("sale", Span(plan.sale - less));
+            for (step, time) in script.steps.iter_mut().zip(&times).skip(index) {
+                step.when = When::At(*time - less);
+            }
+            all.push(Candidate { change: format!("{} less before {}", Span(less), Span(*time)), script });
+        }
+    }
+    for (index, step) in script.steps.iter().enumerate() {
+        if let Some(span) = step.sentence.span.map(half).filter(|span| *span >= SPAN_MIN) {
+            let mut script = script.clone();
+            script.steps[index].sentence.span = Some(span);
+            all.push(Candidate { change: format!("half as long: `{step}`"), script });
+        }
+    }
+    all
+}
+
+/// The same without what comes after the moment of the failure.
+pub(super) fn cut(script: &Script, plan: &Plan, failure: Duration) -> Script {
+    let mut cut = script.clone();
+    cut.steps.retain(|step| !is_fault(step) || step.when.time().is_none_or(|time| time <= failure));
+    let needed = failure.max(cut.last_time().unwrap_or_default());
+    if needed < plan.sale { cut.with("sale", Span(needed)) } else { script.clone() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::Added;
+
+    fn read(text: &str) -> (Script, Plan) {
+        let script = Script::read(text).expect("it is understood");
+        let plan = script.plan(&Added::default()).expect("it can be played");
+        (script, plan)
+    }
+
+    #[test]
+    fn every_candidate_is_smaller_so_that_shrinking_ends() {
+        let steps = "at 2 s: node 1 hangs for 3 s\nat 7 s: a node is killed\nat 7 s: node 2 is drained";
+        let (start, _) = read(&format!("like = seed 7\nsale = 9 s\nlull = 4 s\n{steps}"));
+        for pick in [<[Candidate]>::first, <[Candidate]>::last] {
+            let mut script = start.clone();
+            let rounds = (0..200).position(|_| {
+                let (_, plan) = read(&script.to_string());
+                pick(&candidates(&script, &plan)).map(|next| script = next.script.clone()).is_none()
+            });
+            assert!(rounds.is_some() && script.steps.is_empty(), "{script}");
+        }
+    }
+
+    #[test]
+    fn deeds_and_expectations_stay_with_their_times() {
+        let (script, plan) = read("at 2 s: node 1 hangs\nat 5 s: ann buys 1 seat\nby 9 s: expect ann has tickets");
+        let all = candidates(&script, &plan);
+        assert!(
+            all.iter().any(|it| it.script.steps.len() == 2)
+                && all.iter().all(|it| it.script.steps.ends_with(&script.steps[1..]))
+        );
+        assert_eq!(cut(&script, &plan, Duration::from_secs(1)).steps, script.steps[1..]);
+    }
+}

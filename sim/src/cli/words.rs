@@ -1,0 +1,38 @@
+//! `vestibule-sim words`: all that a scenario can say.
+
+use crate::power::EDGES;
+use crate::scenario::settings::SETTINGS;
+use crate::sentence::list::{ACTS, BLANKS, DEMANDS, FACTS, FAULTS};
+use std::process::ExitCode;
+
+pub(super) fn main() -> ExitCode {
+    fn list<T>(title: &str, patterns: &[(T, &str)]) {
+        say!("{title}");
+        patterns.iter().for_each(|(_, pattern)| say!("  {pattern}"));
+        say!("");
+    }
+    list(
+        "Faults: `at 3 s: …`. What stands in brackets may be left to the seed. `its disk` is `the disk of it`.",
+        FAULTS,
+    );
+    list("Buyers with a name: `at 3 s: …`", ACTS);
+    list("Facts: `at 3 s: expect …`, `by 3 s: expect …`, `in the end: expect …`", FACTS);
+    list("Facts of the whole sale: `in the end: expect …`", DEMANDS);
+    say!("Blanks");
+    BLANKS.iter().for_each(|(blank, what)| say!("  {blank:<12} {what}"));
+    let edges: Vec<&str> = EDGES.iter().map(|(_, name)| *name).collect();
+    say!(
+        "  {:<12} {}",
+        "EDGE",
+        edges.chunks(6).map(|some| some.join(", ")).collect::<Vec<_>>().join(&format!(",\n{:15}", ""))
+    );
+    say!("\nSettings, with what they are in a scenario without `like`");
+    for setting in SETTINGS {
+        say!(
+            "  {:<24} {}",
+            format!("{} = {}", setting.name, if setting.plain.is_empty() { "…" } else { setting.plain }),
+            setting.about
+        );
+    }
+    ExitCode::SUCCESS
+}

@@ -1,0 +1,112 @@
+//! Whether what a scenario expects is so. The log and the payment provider say it, not what buyers were told.
+
+use crate::checkers::Look;
+use crate::plant::Plant;
+use crate::sentence::{Fact, Meaning, Sentence, Who};
+use crate::visits::{self, Charged, Refunded};
+use std::collections::BTreeMap;
+use vestibule_engine::{Event, HoldId, OrderId, PaymentId, PaymentOutcome, SeatId, ShowtimeId, UserId};
+
+#[derive(Default)]
+pub(super) struct Facts {
+    /// Holds that live, with their buyers.
+    holds: BTreeMap<HoldId, UserId>,
+    buyers: BTreeMap<OrderId, UserId>,
+    sold: BTreeMap<(ShowtimeId, SeatId), OrderId>,
+    /// What the provider took and gave back, and for which order.
+    charges: BTreeMap<PaymentId, (OrderId, i64)>,
+    refunds: BTreeMap<PaymentId, (OrderId, i64)>,
+}
+
+impl Facts {
+    pub(super) fn observe(&mut self, look: &Look) {
+        for record in look.played.iter().flat_map(|played| played.events()) {
+            let Some(showtime) = record.showtime else { continue };
+            match &record.event {
+                Event::SeatsHeld { hold, user, .. } => drop(self.holds.insert(*hold, *user)),
+                Event::HoldReleased { hold, .. } | Event::HoldExpired { hold, .. } => drop(self.holds.remove(hold)),
+                Event::OrderPlaced { order, user, .. } => drop(self.buyers.insert(*order, *user)),
+                // A buyer with a name orders the last hold.
+                Event::OrderCompleted { user, .. }
+                | Event::OrderCanceled { user, .. }
+                | Event::OrderExpired { user, .. } => {
+                    let last = self.holds.iter().rev().find(|(_, of)| *of == user).map(|(hold, _)| *hold);
+                    last.and_then(|hold| self.holds.remove(&hold));
+                }
+                Event::SeatsPurchased { order, places } => {
+                    self.sold.extend(places.seats.iter().map(|seat| ((showtime, *seat), *order)));
+                }
+                Event::SeatsReleased { places, .. } => {
+                    for seat in &places.seats {
+                        self.sold.remove(&(showtime, *seat));
+                    }
+                }
+                _ => {}
+            }
+        }
+        for event in &look.visits {
+            let (books, id, order, amount) = match *event {
+                visits::Event::Charged(Charged { payment, order, amount, outcome: PaymentOutcome::Succeeded }) => {
+                    (&mut self.charges, payment, order, amount)
+                }
+                visits::Event::Refunded(Refunded { refund, order, amount, outcome: PaymentOutcome::Succeeded }) => {
+                    (&mut self.refunds, refund, order, amount)
+                }
+                _ => continue,
+            };
+            books.insert(id, (order, amount.amount));
+        }
+    }
+
+    /// Whether a fact is so, and how things stand. `user` is the buyer whom it names.
+    pub(super) fn judge(&self, fact: &Sentence, user: Option<UserId>, plant: &Plant) -> (bool, String) {
+        let Meaning::Fact(meant) = fact.meaning else { return (true, String::new()) };
+        let is_theirs = |order: &OrderId| user.is_some() && self.buyers.get(order) == user.as_ref();
+        let amounts = |books: &BTreeMap<PaymentId, (OrderId, i64)>| -> Vec<i64> {
+            books.values().filter(|(order, _)| is_theirs(order)).map(|(_, amount)| *amount).collect()
+        };
+        let leader = |group| plant.leader(group).map(|(node, _)| Who::Node(node));
+        let who = match &fact.who {
+            Some(Who::Leader(group)) => leader(*group),
+            who => who.clone(),
+        };
+        match meant {
+            Fact::HasHold(wanted) => {
+                let holds = self.holds.values().filter(|of| Some(**of) == user).count();
+                ((holds > 0) == wanted, format!("holds of theirs: {holds}"))
+            }
+            Fact::HasTickets(wanted) => {
+                let seats = self.sold.values().filter(|order| is_theirs(order)).count();
+                let orders: Vec<String> =
+                    self.buyers.keys().filter(|it| is_theirs(it)).map(OrderId::to_string).collect();
+                let orders = if orders.is_empty() { "none".to_owned() } else { orders.join(", ") };
+                ((seats > 0) == wanted, format!("seats sold to them: {seats}; their orders: {orders}"))
+            }
+            Fact::Charged(_) | Fact::HasMoneyBack => {
+                let (charges, back) = (amounts(&self.charges), amounts(&self.refunds).iter().sum::<i64>());
+                let is_so = match meant {
+                    Fact::Charged(times) => charges.len() as u64 == times,
+                    _ => back > 0 && back == charges.iter().sum::<i64>(),
+                };
+                (is_so, format!("the provider took {charges:?} cents and gave {back} back"))
+            }
+            Fact::SoldMin | Fact::SoldMax => {
+                let (sold, bound) = (self.sold.len() as i64, fact.amount.unwrap_or_default());
+                (if meant == Fact::SoldMin { sold >= bound } else { sold <= bound }, format!("{sold} seats are sold"))
+            }
+            Fact::HasLeader(_) | Fact::Leads(_) | Fact::IsLedByOther => {
+                let leader = fact.group.and_then(leader);
+                let is_so = match meant {
+                    Fact::HasLeader(wanted) => leader.is_some() == wanted,
+                    Fact::Leads(wanted) => (leader.is_some() && leader == who) == wanted,
+                    _ => leader.is_some() && leader != who,
+                };
+                (is_so, leader.map_or("nobody leads it".to_owned(), |leader| format!("{leader} leads it")))
+            }
+            Fact::Runs(wanted) => {
+                let runs = who.and_then(|who| who.host()).is_some_and(|host| plant.is_up(&host));
+                (runs == wanted, if runs { "it runs" } else { "it is down" }.to_owned())
+            }
+        }
+    }
+}

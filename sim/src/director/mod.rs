@@ -1,0 +1,158 @@
+//! Plays the steps of a scenario, one after the other. A fault that cannot come yet, as one of a leader while there is
+//! none, waits and holds up the steps behind it.
+
+mod facts;
+
+use crate::checkers::{Look, Violation};
+use crate::faults::Faults;
+use crate::kind::Kind;
+use crate::plan::{Plan, Step, When};
+use crate::plant::Plant;
+use crate::sentence::{Meaning, Sentence, Span, Who};
+use crate::trace::Trace;
+use crate::web::person::Person;
+use crate::workload::Shop;
+use facts::Facts;
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+use std::time::Duration;
+
+/// How long a fault may wait until it can come.
+const PATIENCE: Duration = Duration::from_secs(30);
+/// How often it is tried meanwhile.
+const RETRY: Duration = Duration::from_millis(20);
+
+/// Why a scenario cannot go on.
+pub(crate) enum Halt {
+    /// What it expects is not so.
+    Wrong(Violation),
+    /// A fault could not come.
+    Stuck(String),
+}
+
+pub(crate) struct Director {
+    trace: Trace,
+    todo: VecDeque<Step>,
+    /// What is expected by some time or in the end, as it is written and with `it` filled in.
+    awaited: Vec<(Step, Sentence)>,
+    people: BTreeMap<String, Rc<Person>>,
+    facts: Facts,
+    /// Whom the last fault struck.
+    it: Option<Who>,
+    /// When the next step was first tried, and when last.
+    tried: Option<(Duration, Duration)>,
+    /// The faults that have come.
+    struck: Vec<Step>,
+}
+
+impl Director {
+    /// Sets the buyers with a name on machines of their own.
+    pub(crate) fn new(plan: &Plan, plant: &mut Plant, shop: &Shop, trace: &Trace) -> Self {
+        let people: BTreeMap<String, Rc<Person>> =
+            plan.people().into_iter().map(|name| (name, Rc::default())).collect();
+        for (name, person) in &people {
+            shop.web.expect_visitors(1);
+            let all = Rc::new((person.clone(), name.clone(), plan.options.clone(), shop.clone(), trace.clone()));
+            plant.add_host(name, false, move || {
+                let all = all.clone();
+                async move {
+                    let (person, name, options, shop, trace) = &*all;
+                    person.run(name, options, shop, trace).await;
+                    shop.web.leave();
+                }
+            });
+        }
+        // The world checks what is expected of the whole sale.
+        let todo =
+            plan.steps.iter().filter(|step| !matches!(step.sentence.meaning, Meaning::Demand(_))).cloned().collect();
+        let (awaited, facts, it, tried, struck) = Default::default();
+        Self { trace: trace.clone(), todo, awaited, people, facts, it, tried, struck }
+    }
+
+    /// Whether no step is left but those of the end.
+    pub(crate) fn is_done(&self) -> bool {
+        self.todo.is_empty() && self.awaited.iter().all(|(step, _)| step.when == When::End)
+    }
+
+    /// A fault that has come and has not taken effect.
+    pub(crate) fn without_effect(&self, plant: &Plant) -> Option<&Step> {
+        self.struck.iter().find(|step| step.sentence.kind().is_some_and(|kind: Kind| plant.tally.of(kind) == 0))
+    }
+
+    pub(crate) fn observe(&mut self, look: &Look) {
+        self.facts.observe(look);
+    }
+
+    /// Takes the steps that are due `now`, counted from the beginning of the sale.
+    pub(crate) fn act(&mut self, now: Duration, faults: &mut Faults, plant: &mut Plant) -> Result<(), Halt> {
+        while let Some(step) = self.todo.front().filter(|step| !matches!(step.when, When::At(at) if at > now)).cloned()
+        {
+            let fill = |who: Option<Who>| who.and_then(|who| if who == Who::It { self.it.clone() } else { Some(who) });
+            let Sentence { who, other, .. } = step.sentence.clone();
+            let sentence = Sentence { who: fill(who), other: fill(other), ..step.sentence };
+            match sentence.meaning {
+                Meaning::Fault(_) if !self.strike(&step, &sentence, now, faults, plant)? => break,
+                Meaning::Act(act) => {
+                    let name = sentence.who.as_ref().and_then(Who::host).unwrap_or_default();
+                    self.trace.note(&name, format!("STEP {sentence}"));
+                    self.people[&name].tell(act, sentence.amount.unwrap_or(1) as u32);
+                }
+                Meaning::Fact(_) => self.awaited.push((step, sentence)),
+                _ => {}
+            }
+            self.todo.pop_front();
+        }
+        self.judge(plant, |when| when.time().map(|time| now >= time)).map_err(Halt::Wrong)
+    }
+
+    /// Checks what is expected in the end.
+    pub(crate) fn finish(&mut self, plant: &Plant) -> Result<(), Violation> {
+        self.judge(plant, |_| Some(true))
+    }
+
+    /// Tries a fault. Returns whether it has come.
+    fn strike(
+        &mut self,
+        step: &Step,
+        fault: &Sentence,
+        now: Duration,
+        faults: &mut Faults,
+        plant: &mut Plant,
+    ) -> Result<bool, Halt> {
+        if self.tried.is_some_and(|(_, last)| now < last + RETRY) {
+            return Ok(false);
+        }
+        if let Some(struck) = faults.strike(fault, plant).filter(|struck| struck.meaning == fault.meaning) {
+            (self.it, self.tried) = (struck.named().find(|who| **who != Who::Others).cloned(), None);
+            self.struck.push(step.clone());
+            return Ok(true);
+        }
+        let first = self.tried.map_or(now, |(first, _)| first);
+        if self.tried.replace((first, now)).is_none() {
+            self.trace.note("world", format!("WAITS: `{step}` cannot come yet"));
+        }
+        if now > first + PATIENCE {
+            return Err(Halt::Stuck(format!(
+                "`{step}` could not come within {}: there was nobody whom it names, no spare machine, or it would \
+                 have taken data from a majority",
+                Span(PATIENCE)
+            )));
+        }
+        Ok(false)
+    }
+
+    /// Looks at what is awaited. `is_over` says whether the time of a step is over; `None` if it has not begun.
+    fn judge(&mut self, plant: &Plant, is_over: impl Fn(When) -> Option<bool>) -> Result<(), Violation> {
+        for (step, fact) in std::mem::take(&mut self.awaited) {
+            let user = fact.who.as_ref().and_then(Who::host).and_then(|name| self.people.get(&name)?.user.get());
+            match is_over(step.when).map(|is_over| (is_over, self.facts.judge(&fact, user, plant))) {
+                Some((_, (true, _))) => self.trace.note("world", format!("TRUE: `{step}`")),
+                Some((true, (false, state))) => {
+                    return Err(Violation { checker: "scenario", what: format!("`{step}` is not so: {state}") });
+                }
+                _ => self.awaited.push((step, fact)),
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,170 @@
+//! Fills the blanks of a fault: whom it strikes, how hard and for how long.
+
+use crate::dice::Dice;
+use crate::disk::STALL;
+use crate::kind::Kind;
+use crate::names::host_name;
+use crate::plant::{FAR_CLOCK, Plant};
+use crate::sentence::list::is_about_a_node;
+use crate::sentence::{Meaning, Sentence, Who};
+use std::ops::RangeInclusive;
+use std::time::Duration;
+use vestibule_engine::GroupId;
+use vestibule_raft::types::NodeId;
+
+/// How far the clock of a gateway may be off. Two of them can differ by twice as much, and tokens allow a minute.
+const GATEWAY_CLOCK_MS: RangeInclusive<u64> = 2_000..=20_000;
+
+/// The luck of one fault. It follows from the seed, the kind and the moment alone, and each blank has its own. So a
+/// fault that is written down strikes as it did when it was drawn, whatever else is left out.
+#[derive(Clone, Copy)]
+pub(super) struct Luck {
+    pub(super) seed: u64,
+    pub(super) kind: Kind,
+    pub(super) at: Duration,
+}
+
+impl Luck {
+    pub(super) fn of(self, what: &str) -> Dice {
+        Dice::new(self.seed, &format!("{what} of {} at {:?}", self.kind, self.at))
+    }
+}
+
+/// The fault with certain machines and numbers; `None` if there is nobody whom it could strike now.
+pub(super) fn choose(fault: &Sentence, luck: Luck, plant: &Plant) -> Option<Sentence> {
+    let (mut fault, kind) = (fault.clone(), luck.kind);
+    let dice = &mut luck.of("machines");
+    if kind == Kind::AdminTransfer {
+        let groups: Vec<GroupId> = plant.groups().into_iter().collect();
+        let group = fault.group.or_else(|| pick(&groups, dice))?;
+        (fault.group, fault.who) = (Some(group), fault.who.or(Some(Who::Follower(group))));
+    }
+    if kind == Kind::Overload && fault.group.is_none() {
+        let shards: Vec<GroupId> = plant.groups().into_iter().filter(|group| *group != GroupId::DIRECTORY).collect();
+        fault.group = Some(pick(&shards, dice)?);
+    }
+    let (who, other) = usual(&fault, kind, plant, dice);
+    // The one who is named for certain is not drawn for the other side too.
+    let taken = other.as_ref().and_then(Who::host);
+    fault.who = who.map_or(Some(None), |who| find(who, taken, plant, dice).map(Some))?;
+    let taken = fault.who.as_ref().and_then(Who::host);
+    fault.other = other.map_or(Some(None), |other| find(other, taken.clone(), plant, dice).map(Some))?;
+    if fault.other.is_none() && is_of_a_link(kind) {
+        let others: Vec<String> = plant.names().into_iter().filter(|other| Some(other) != taken.as_ref()).collect();
+        let is_whole = matches!(kind, Kind::Partition | Kind::PartitionOneWay) && dice.percent(50);
+        fault.other = Some(if is_whole { Who::Others } else { Who::of_host(&pick(&others, dice)?) });
+        if kind == Kind::PartitionOneWay && dice.percent(50) {
+            std::mem::swap(&mut fault.who, &mut fault.other);
+        }
+    }
+    fault.amount = fault.amount.or_else(|| amount(kind, &mut luck.of("amount")));
+    fault.span = fault.span.or_else(|| span(kind).map(|millis| luck.of("span").millis(millis)));
+    Some(fault)
+}
+
+/// Whom a fault strikes where it does not say so.
+fn usual(fault: &Sentence, kind: Kind, plant: &Plant, dice: &mut Dice) -> (Option<Who>, Option<Who>) {
+    let (who, other) = (fault.who.clone(), fault.other.clone());
+    let leader = if leaders(plant).is_empty() { Who::AnyNode } else { Who::AnyLeader };
+    let named = |names: &[String], dice: &mut Dice| pick(names, dice).map(Who::Named);
+    match kind {
+        Kind::GatewayCut => (who.or(Some(Who::AnyGateway)), other.or(Some(leader))),
+        // What is written with one side only is meant of all links.
+        _ if who.is_some() && is_of_a_link(kind) => (who, other.or(Some(Who::Others))),
+        _ if who.is_some() => (who, other),
+        Kind::GatewayDeath | Kind::GatewayStop | Kind::GatewayClock | Kind::SlowClients | Kind::GatewayRush => {
+            (Some(Who::AnyGateway), None)
+        }
+        Kind::ExpiredCertificate => (Some(leader), None),
+        Kind::Transfer => (Some(Who::AnyLeader), None),
+        Kind::KillInWrite | Kind::PowerCutInWrite => (None, None),
+        Kind::Kill if !plant.services.is_empty() && dice.percent(30) => (named(&plant.services, dice), None),
+        _ if is_of_a_link(kind) && !plant.visitors.is_empty() && dice.percent(15) => {
+            (named(&plant.visitors, dice), Some(Who::AnyGateway))
+        }
+        _ => (is_about_a_node(kind).then_some(Who::AnyNode), None),
+    }
+}
+
+fn is_of_a_link(kind: Kind) -> bool {
+    matches!(kind, Kind::Partition | Kind::PartitionOneWay | Kind::Loss | Kind::Delay)
+}
+
+/// The machine that has a role now. The one that is `taken` is not drawn.
+fn find(who: Who, taken: Option<String>, plant: &Plant, dice: &mut Dice) -> Option<Who> {
+    let nodes = |nodes: Vec<NodeId>| nodes.into_iter().map(Who::Node).collect();
+    let mut found: Vec<Who> = match who {
+        Who::AnyNode => nodes(plant.nodes_up()),
+        Who::AnyLeader => nodes(leaders(plant)),
+        Who::Leader(group) => nodes(plant.leader(group).map(|(node, _)| node).into_iter().collect()),
+        Who::Follower(group) => {
+            let views = plant.views(group).into_iter();
+            nodes(views.filter(|(node, view)| !view.is_leader && view.voters.contains(node)).map(|it| it.0).collect())
+        }
+        Who::AnyGateway => (1..=plant.gateways.len()).map(Who::Gateway).collect(),
+        Who::Node(node) if !plant.names().contains(&host_name(node)) => Vec::new(),
+        who => vec![who],
+    };
+    found.retain(|who| taken.is_none() || who.host() != taken);
+    pick(&found, dice)
+}
+
+pub(super) fn pick<T: Clone>(from: &[T], dice: &mut Dice) -> Option<T> {
+    (!from.is_empty()).then(|| dice.pick(from).clone())
+}
+
+/// The nodes that lead a group, as far as they know.
+fn leaders(plant: &Plant) -> Vec<NodeId> {
+    let leads = |node: &NodeId| {
+        let running = plant.machines[node].node();
+        running.is_some_and(|running| running.hosted().into_iter().any(|group| running.leader(group) == Some(*node)))
+    };
+    plant.nodes_up().into_iter().filter(leads).collect()
+}
+
+fn amount(kind: Kind, dice: &mut Dice) -> Option<i64> {
+    let (range, has_sign) = match kind {
+        Kind::Loss => (1..=20, false),
+        Kind::Delay => (20..=400, false),
+        Kind::SlowSync => (5..=600, false),
+        Kind::SlowDisk => (1..=80, false),
+        Kind::ExpiredCertificate => (0..=3_000, false),
+        Kind::ClockSkew => (1..=450, true),
+        Kind::ClockJump => (FAR_CLOCK..=3_600_000, true),
+        Kind::GatewayClock => (GATEWAY_CLOCK_MS, true),
+        _ => return None,
+    };
+    let amount = dice.within(range) as i64;
+    Some(if has_sign && dice.percent(50) { -amount } else { amount })
+}
+
+/// How many milliseconds a fault lasts, if its sentence says so.
+fn span(kind: Kind) -> Option<RangeInclusive<u64>> {
+    Some(match kind {
+        Kind::Kill | Kind::PowerCut => 20..=3_000,
+        Kind::LongOutage => 5_000..=12_000,
+        Kind::Partition | Kind::PartitionOneWay => 100..=5_000,
+        Kind::Loss | Kind::Delay | Kind::SlowSync => 200..=4_000,
+        Kind::Stall => 50..=2_500,
+        Kind::ClockSkew | Kind::ClockJump => 500..=6_000,
+        Kind::ExpiredCertificate => 5_000..=15_000,
+        Kind::StalledSync => 2_000..=6_000,
+        Kind::SlowDisk => 500..=4_000,
+        Kind::DiskFull => 500..=5_000,
+        Kind::ShortOfMemory => 2_000..=8_000,
+        Kind::GatewayCut | Kind::GatewayClock => 3_000..=12_000,
+        Kind::GatewayDeath => 100..=3_000,
+        _ => return None,
+    })
+}
+
+/// How long a sync that stalls takes.
+pub(super) fn stall(dice: &mut Dice) -> Duration {
+    let stall = STALL.as_millis() as u64;
+    dice.millis(stall..=3 * stall)
+}
+
+/// A kill that is all that is left of a fault which found nothing to damage.
+pub(super) fn mere_kill(node: NodeId, span: Duration) -> Sentence {
+    Sentence { who: Some(Who::Node(node)), span: Some(span), ..Sentence::open(Meaning::Fault(Kind::Kill)) }
+}

@@ -1,0 +1,129 @@
+//! Hosts and checkers of one's own, played against a simulated Vestibule.
+
+use crate::checkers::Checker;
+use crate::dice::Dice;
+use crate::names::{address, gateway_name};
+use crate::net::SimConnector;
+use crate::options::Options;
+use crate::plant::Plant;
+use crate::scenario::Added;
+use crate::trace::Trace;
+use crate::web::net::{HttpConnector, PORT};
+use crate::web::recorder::Recorder;
+use crate::workload::{House, Shop, Stage};
+use futures::future::LocalBoxFuture;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use std::sync::Arc;
+use std::time::Duration;
+use vestibule_client::{Client, Token};
+use vestibule_cluster::{Cluster, GrpcCluster};
+
+/// What the code of a host ends with. An error fails the run, under the name of the host.
+pub type HostResult = Result<(), Box<dyn std::error::Error>>;
+
+/// The simulated world, as the code of a host reaches it. It is made anew at every start of the host.
+///
+/// The host's time is that of `tokio::time`. Hosts reach each other by name, with the sockets of
+/// [`turmoil::net`](crate::turmoil::net).
+pub struct Site {
+    name: &'static str,
+    life: u64,
+    options: Options,
+    shop: Shop,
+    trace: Trace,
+    clients: Cell<u64>,
+}
+
+impl Site {
+    /// What is on sale, as soon as it is.
+    pub async fn house(&self) -> Arc<House> {
+        self.shop.await_house().await
+    }
+
+    /// The product's HTTP client, which knows all gateways.
+    pub fn client(&self) -> Client<HttpConnector> {
+        let urls = (1..=self.options.gateways).map(|number| format!("http://{}:{PORT}", gateway_name(number)));
+        let luck = self.dice(&format!("client {}", self.clients.replace(self.clients.get() + 1))).number();
+        let (connector, settings) = (HttpConnector::new(self.trace.clone()), self.options.web.client.clone());
+        Client::with_connector(connector, urls.collect::<Vec<_>>(), settings, luck).expect("the URLs were written here")
+    }
+
+    /// The organiser's access token, as soon as there is one.
+    pub async fn organiser_token(&self) -> Token {
+        loop {
+            match self.shop.web.token() {
+                Some(token) => return token,
+                None => tokio::time::sleep(Duration::from_millis(50)).await,
+            }
+        }
+    }
+
+    /// A client of the cluster itself, as a gateway has one: for commands, queries and the feeds of events.
+    pub fn cluster(&self) -> Arc<dyn Cluster> {
+        let seeds = (1..=self.options.nodes).map(address).collect();
+        let cluster = GrpcCluster::new(seeds, Arc::new(SimConnector::new(self.trace.clone())));
+        Arc::new(Recorder::new(self.name.to_owned(), cluster, self.shop.history.clone()))
+    }
+
+    /// Whether the faults are over, and workloads are to finish.
+    pub fn is_closing(&self) -> bool {
+        self.shop.stage() >= Stage::Closing
+    }
+
+    /// Random numbers that follow from the seed, this name, the host and how often it was started.
+    pub fn dice(&self, name: &str) -> Dice {
+        Dice::new(self.options.seed, &format!("{name} of {} in life {}", self.name, self.life))
+    }
+
+    /// Adds a line to what `explain` shows, in the lane of this host.
+    pub fn note(&self, what: impl Into<String>) {
+        self.trace.note(self.name, what);
+    }
+}
+
+/// The code of a host.
+pub(crate) type Software = Box<dyn Fn(Site) -> LocalBoxFuture<'static, HostResult>>;
+/// The first host that ended with an error, and that error.
+pub(crate) type Complaint = Rc<RefCell<Option<(&'static str, String)>>>;
+
+/// All that a program adds to the simulator.
+#[derive(Default)]
+pub(crate) struct Own {
+    pub(crate) services: Vec<(&'static str, Software)>,
+    pub(crate) workloads: Vec<(&'static str, Software)>,
+    pub(crate) checkers: Vec<Box<dyn Checker>>,
+}
+
+impl Own {
+    pub(crate) fn added(&self) -> Added {
+        let names = |hosts: &[(&'static str, Software)]| hosts.iter().map(|(name, _)| *name).collect();
+        Added { services: names(&self.services), workloads: names(&self.workloads) }
+    }
+
+    /// Puts its hosts on the network.
+    pub(crate) fn add_hosts(&mut self, plant: &mut Plant, options: &Options, shop: &Shop, trace: &Trace) -> Complaint {
+        let complaint = Complaint::default();
+        shop.web.expect_visitors(self.workloads.len());
+        let services = self.services.drain(..).map(|host| (host, true));
+        for ((name, software), is_service) in services.chain(self.workloads.drain(..).map(|host| (host, false))) {
+            let (options, shop, trace, complaint) = (options.clone(), shop.clone(), trace.clone(), complaint.clone());
+            let lives = Cell::new(0);
+            plant.add_host(name, is_service, move || {
+                lives.set(lives.get() + 1);
+                let (options, shop, trace, clients) = (options.clone(), shop.clone(), trace.clone(), Cell::new(0));
+                let (web, complaint) = (shop.web.clone(), complaint.clone());
+                let running = software(Site { name, life: lives.get(), options, shop, trace, clients });
+                async move {
+                    if let Err(error) = running.await {
+                        complaint.borrow_mut().get_or_insert((name, error.to_string()));
+                    }
+                    if !is_service {
+                        web.leave();
+                    }
+                }
+            });
+        }
+        complaint
+    }
+}

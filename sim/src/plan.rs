@@ -1,0 +1,80 @@
+//! All that is decided before a run: its options, and the steps of its scenario.
+
+use crate::options::Options;
+use crate::sentence::{Meaning, Sentence, Span, Who};
+use std::collections::BTreeSet;
+use std::fmt;
+use std::time::Duration;
+
+/// One seed in this many goes on selling for a while after its faults. Only then is lateness anybody's fault.
+const LULL_EVERY: u64 = 3;
+const LULL: Duration = Duration::from_secs(10);
+
+/// What a run plays.
+#[derive(Debug, Clone)]
+pub(crate) struct Plan {
+    pub(crate) options: Options,
+    /// In the order in which they happen.
+    pub(crate) steps: Vec<Step>,
+    /// How long faults may come, at least.
+    pub(crate) sale: Duration,
+    /// How long the sale goes on after them.
+    pub(crate) lull: Duration,
+    /// Whether the sale goes on until it proves something: enough was sold, and every fault has taken effect.
+    pub(crate) is_thorough: bool,
+    /// Whether organisers leave the sale alone once it is open.
+    pub(crate) is_organiser_idle: bool,
+}
+
+impl Plan {
+    /// A run that these options decide alone.
+    pub(crate) fn of(options: Options) -> Self {
+        let has_lull = options.scenario.is_none() && options.seed % LULL_EVERY == LULL_EVERY - 1;
+        let lull = if has_lull { LULL } else { Duration::ZERO };
+        Self { sale: options.chaos, options, steps: Vec::new(), lull, is_thorough: true, is_organiser_idle: false }
+    }
+
+    /// The buyers with a name: whoever does something.
+    pub(crate) fn people(&self) -> BTreeSet<String> {
+        let acts = self.steps.iter().filter(|step| matches!(step.sentence.meaning, Meaning::Act(_)));
+        acts.filter_map(|step| step.sentence.who.as_ref().and_then(Who::host)).collect()
+    }
+}
+
+/// A line of a scenario that happens.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Step {
+    pub(crate) when: When,
+    pub(crate) sentence: Sentence,
+}
+
+/// When a step happens, counted from the beginning of the sale.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum When {
+    At(Duration),
+    /// At some moment from the step before until then.
+    By(Duration),
+    /// When all is over and all replicas are equal.
+    End,
+}
+
+impl When {
+    pub(crate) fn time(self) -> Option<Duration> {
+        match self {
+            Self::At(time) | Self::By(time) => Some(time),
+            Self::End => None,
+        }
+    }
+}
+
+impl fmt::Display for Step {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.when {
+            When::At(at) => write!(f, "at {}: ", Span(at))?,
+            When::By(at) => write!(f, "by {}: ", Span(at))?,
+            When::End => f.write_str("in the end: ")?,
+        }
+        let is_expected = matches!(self.sentence.meaning, Meaning::Fact(_) | Meaning::Demand(_));
+        write!(f, "{}{}", if is_expected { "expect " } else { "" }, self.sentence)
+    }
+}

@@ -1,0 +1,44 @@
+//! Any host by its name: adding it, killing it, starting it.
+
+use super::Plant;
+use crate::trace::{self, Mark};
+
+impl Plant {
+    /// Adds a host on which `software` runs from each start on. Faults may kill it if it `is_service`.
+    pub(crate) fn add_host<F: Future<Output = ()> + 'static>(
+        &mut self,
+        name: &str,
+        is_service: bool,
+        software: impl Fn() -> F + 'static,
+    ) {
+        self.sim.host(name, move || {
+            let running = software();
+            async move {
+                running.await;
+                // What it has started beside itself runs only as long as this does.
+                std::future::pending().await
+            }
+        });
+        trace::leave_host();
+        self.added.push(name.to_owned());
+        self.services.extend(is_service.then(|| name.to_owned()));
+    }
+
+    /// Ends all that runs on a host.
+    pub(crate) fn kill_host(&mut self, name: &str) {
+        if self.down.insert(name.to_owned()) {
+            self.sim.crash(name);
+            trace::leave_host();
+            self.trace.mark("world", format!("{name} is down"), Mark::Runs { host: name.to_owned(), is_up: false });
+        }
+    }
+
+    /// Starts a host on which nothing runs.
+    pub(crate) fn boot_host(&mut self, name: &str) {
+        if self.down.remove(name) {
+            self.trace.mark("world", format!("{name} starts"), Mark::Runs { host: name.to_owned(), is_up: true });
+            self.sim.bounce(name);
+            trace::leave_host();
+        }
+    }
+}

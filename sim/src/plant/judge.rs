@@ -1,0 +1,110 @@
+//! Whether a node had a good reason to end, or to go on.
+
+use super::Plant;
+use crate::host::{Ended, Machine, Standing};
+use crate::kind::Kind;
+use std::io;
+use std::time::Duration;
+use vestibule_raft::types::NodeId;
+
+/// How long a node may stay unsettled before an operator has it accept its log as it is.
+const DOUBT_PATIENCE: Duration = Duration::from_secs(20);
+/// How long a node may take to end after the first error of a device.
+const FAILURE_PATIENCE: Duration = Duration::from_secs(1);
+/// Phrases in the reasons for which any node may end.
+const EXCUSES: [&str; 4] = [
+    // The node cannot read its checkpoints, and must not go on without them.
+    "it cannot start: the checkpoints cannot be read, and may be good: \
+     the checkpoints cannot be used until they are made anew",
+    "it cannot start: the checkpoints cannot be read, and may be good: no storage space",
+    "the device failed",
+    "the power is gone",
+];
+/// Phrases in the reasons for which a node may end that is being added or removed, or does not belong to the cluster.
+pub(super) const FAREWELLS: [&str; 4] =
+    ["was removed from the cluster", "is registered with other data", "refuses to register", "is older than it was"];
+
+/// Whether a flipped bit of the manifest may be the reason. The node then uses the older slot, which may lack the
+/// newest segment, or list segments that were dropped since.
+fn speaks_of_manifest(reason: &str) -> bool {
+    let is_missing = reason.starts_with("it cannot start: segment ") && reason.ends_with(" is missing");
+    is_missing
+        || ["the log is damaged in manifest at", "the manifest does not list"]
+            .iter()
+            .any(|words| reason.contains(words))
+}
+
+/// The text of a full disk's error.
+pub(super) fn no_room_words() -> String {
+    io::Error::from(io::ErrorKind::StorageFull).to_string()
+}
+
+impl Plant {
+    /// Whether a node has been unsettled for too long: the nodes that could tell what its log has lost are gone.
+    pub(super) fn waits_in_vain(&self, machine: &Machine) -> bool {
+        let now = self.elapsed();
+        let is_in_doubt = machine.node().is_some_and(|node| node.is_in_doubt());
+        let since = is_in_doubt.then(|| machine.unsettled_since.get().unwrap_or(now));
+        machine.unsettled_since.set(since);
+        since.is_some_and(|since| now > since + DOUBT_PATIENCE)
+    }
+
+    /// Reports a node that keeps running after an operation of its devices failed. It has to end at the first error.
+    pub(super) fn runs_on(&self, machine: &Machine) -> Option<String> {
+        if machine.node().is_none() || !machine.power.has_failed() {
+            machine.failed_since.set(None);
+            return None;
+        }
+        let now = self.elapsed();
+        let since = machine.failed_since.get().unwrap_or(now);
+        machine.failed_since.set(Some(since));
+        (now > since + FAILURE_PATIENCE)
+            .then(|| format!("node {} has kept running for {:?} on a failed device", machine.id, now - since))
+    }
+
+    /// Whether a node whose process ended is to be started again. Reports an end without a good reason. Good reasons
+    /// are a failed device, damage, and that the node does not belong to the cluster; a full disk or a slow operation
+    /// is none.
+    pub(super) fn judge(&mut self, machine: &Machine, ended: &Ended) -> Option<NodeId> {
+        if !ended.names_damage && !self.excuses(machine, &ended.reason) {
+            self.losses.push(format!("node {} ended without need: {}", machine.id, ended.reason));
+        }
+        if ended.names_damage {
+            let has_rotten_manifest = machine.has_rotten_manifest.replace(false);
+            if machine.is_rotten.replace(false) {
+                self.tally.happened(Kind::LogRot);
+            } else if !has_rotten_manifest || !speaks_of_manifest(&ended.reason) {
+                self.losses.push(format!("node {} finds damage that no fault explains: {}", machine.id, ended.reason));
+            }
+        }
+        let is_refused = machine.standing.get() == Standing::Lost && ended.reason.contains("under a new id");
+        if is_refused {
+            let is_old = ended.reason.contains("is older than it was");
+            self.tally.happened(if is_old { Kind::OldCopy } else { Kind::DiskLoss });
+        }
+        if ended.names_damage || is_refused {
+            machine.standing.set(Standing::Retired);
+            self.replace(machine.id);
+            return None;
+        }
+        // A removed node is started once more, and has to be refused.
+        let comes_again = machine.standing.get() != Standing::Retired || !machine.has_returned.replace(true);
+        comes_again.then_some(machine.id)
+    }
+
+    /// Whether a node may end for this reason.
+    pub(super) fn excuses(&self, machine: &Machine, reason: &str) -> bool {
+        let says = |words: &[&str]| words.iter().any(|words| reason.contains(words));
+        if let Some(error) = reason.strip_prefix("it was asked to stop") {
+            let was_full = says(&["the disk was full", &no_room_words()]);
+            return error.is_empty() || machine.power.has_failed() || was_full || says(&EXCUSES);
+        }
+        // A received snapshot cannot be installed because the disk has become full since. Raft may neither go on
+        // without it nor report it as installed.
+        let has_no_room = reason.contains("when Write Snapshot")
+            && (reason.ends_with(&no_room_words())
+                || reason.contains("the checkpoints cannot be used until they are made anew"));
+        let is_here_to_stay = machine.standing.get() == Standing::Member && !self.operator.moves(machine.id);
+        has_no_room || says(&EXCUSES) || !is_here_to_stay && says(&FAREWELLS)
+    }
+}

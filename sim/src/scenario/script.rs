@@ -1,0 +1,172 @@
+//! The text of a scenario, read and written.
+
+use super::settings::SETTINGS;
+use crate::plan::{Step, When};
+use crate::sentence::{Meaning, Sentence, Span, Who, read_span};
+use std::collections::BTreeMap;
+use std::fmt;
+use std::time::Duration;
+
+/// The most steps of a scenario.
+const STEPS_MAX: usize = 2_000;
+/// The most characters of a line that is no comment.
+const LINE_LEN_MAX: usize = 200;
+
+/// A scenario as it is written.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Script {
+    /// The comment at its top.
+    pub(crate) about: String,
+    pub(crate) settings: BTreeMap<&'static str, String>,
+    pub(crate) steps: Vec<Step>,
+}
+
+impl Script {
+    /// The run that a seed draws.
+    pub(crate) fn of_seed(seed: u64) -> Self {
+        Self::default().with("like", format!("seed {seed}")).with("faults", "random")
+    }
+
+    /// The same with another value of a setting.
+    pub(crate) fn with(mut self, setting: &'static str, value: impl ToString) -> Self {
+        self.settings.insert(setting, value.to_string());
+        self
+    }
+
+    /// Reads one. `Err` names the first line that is wrong, and why.
+    pub(crate) fn read(text: &str) -> Result<Self, String> {
+        let text = text.trim_start_matches('\u{feff}');
+        let top = text.lines().map_while(|line| line.strip_prefix('#')).map(str::trim);
+        let mut script = Self { about: top.collect::<Vec<_>>().join(" "), ..Self::default() };
+        let mut it = None;
+        for (index, line) in text.lines().enumerate() {
+            let line = line.split('#').next().unwrap_or_default().trim();
+            if !line.is_empty() {
+                script.take(line, &mut it).map_err(|error| format!("line {}: {error}", index + 1))?;
+            }
+        }
+        Ok(script)
+    }
+
+    fn take(&mut self, line: &str, it: &mut Option<Who>) -> Result<(), String> {
+        if line.chars().nth(LINE_LEN_MAX).is_some() {
+            return Err(format!("it is longer than {LINE_LEN_MAX} characters"));
+        }
+        let line = line.to_lowercase();
+        match (line.split_once('='), line.split_once(':')) {
+            (Some((name, value)), _) => self.take_setting(name.trim(), value.trim()),
+            (_, Some((when, what))) => self.take_step(when.trim(), what.trim(), it),
+            _ => {
+                Err(format!("`{line}` is neither a setting, as `nodes = 5`, nor a step, as `at 3 s: node 2 is killed`"))
+            }
+        }
+    }
+
+    fn take_setting(&mut self, name: &str, value: &str) -> Result<(), String> {
+        let Some(setting) = SETTINGS.iter().find(|setting| setting.name == name) else {
+            let names: Vec<&str> = SETTINGS.iter().map(|setting| setting.name).collect();
+            return Err(format!("there is no setting `{name}`. There are: {}", names.join(", ")));
+        };
+        match self.settings.insert(setting.name, value.to_owned()) {
+            Some(_) => Err(format!("`{name}` is set twice")),
+            None => Ok(()),
+        }
+    }
+
+    fn take_step(&mut self, when: &str, what: &str, it: &mut Option<Who>) -> Result<(), String> {
+        let when = match when.split_once(' ') {
+            Some(("at", "the end") | ("in", "the end")) => When::End,
+            Some(("at", time)) => When::At(read_span(time)?),
+            Some(("by", time)) => When::By(read_span(time)?),
+            _ => return Err(format!("`{when}` is none of `at 3 s`, `by 3 s` and `in the end`")),
+        };
+        let before = self.steps.iter().rev().find_map(|step| match step.when {
+            When::At(at) => Some(at),
+            _ => None,
+        });
+        if let Some(before) = before.filter(|before| when.time().is_some_and(|time| time < *before)) {
+            return Err(format!("steps stand in the order of their times, and one above is at {}", Span(before)));
+        }
+        if self.steps.len() == STEPS_MAX {
+            return Err(format!("a scenario has at most {STEPS_MAX} steps"));
+        }
+        let expected = what.strip_prefix("expect ").map(|fact| fact.strip_prefix("that ").unwrap_or(fact));
+        let sentence = match expected {
+            Some(fact) => Sentence::read(fact, it.as_ref(), |it| matches!(it, Meaning::Fact(_) | Meaning::Demand(_)))?,
+            None if Sentence::read(what, it.as_ref(), |it| matches!(it, Meaning::Fact(_))).is_ok() => {
+                return Err(format!("write `expect {what}`"));
+            }
+            None => Sentence::read(what, it.as_ref(), |it| matches!(it, Meaning::Fault(_) | Meaning::Act(_)))?,
+        };
+        match (sentence.meaning, when) {
+            (Meaning::Fault(_) | Meaning::Act(_), When::By(_) | When::End) => {
+                return Err(
+                    "faults and deeds come `at` a time; only what is expected has `by` or `in the end`".to_owned()
+                );
+            }
+            (Meaning::Demand(_), When::At(_) | When::By(_)) => {
+                return Err("this is said of the whole sale: expect it `in the end`".to_owned());
+            }
+            (Meaning::Fault(_), _) => {
+                let named = sentence.named().find(|who| **who != Who::Others);
+                *it = if named == Some(&Who::It) { it.take() } else { named.cloned() };
+            }
+            _ => {}
+        }
+        self.steps.push(Step { when, sentence });
+        Ok(())
+    }
+
+    /// The time of the last step that has one.
+    pub(crate) fn last_time(&self) -> Option<Duration> {
+        self.steps.iter().filter_map(|step| step.when.time()).max()
+    }
+}
+
+impl fmt::Display for Script {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if !self.about.is_empty() {
+            writeln!(f, "# {}\n", self.about)?;
+        }
+        for (name, value) in SETTINGS.iter().filter_map(|setting| self.settings.get_key_value(setting.name)) {
+            writeln!(f, "{name} = {value}")?;
+        }
+        if !self.settings.is_empty() && !self.steps.is_empty() {
+            writeln!(f)?;
+        }
+        self.steps.iter().try_for_each(|step| writeln!(f, "{step}"))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_file_is_read_as_editors_save_it() {
+        let saved = "\u{feff}# Two\r\n# lines\r\n\r\nNodes=5 # of them\r\n\tAt 3s:  node 2 is killed\r\n";
+        let script = Script::read(saved).expect("it is understood");
+        assert_eq!(script.to_string(), "# Two lines\n\nnodes = 5\n\nat 3 s: node 2 is killed\n");
+    }
+
+    #[test]
+    fn what_is_wrong_is_told_with_its_line() {
+        for (text, words) in [
+            ("\nnodez = 3", "line 2: there is no setting `nodez`"),
+            ("nodes = 3\nnodes = 4", "line 2: `nodes` is set twice"),
+            ("node 2 is killed", "neither a setting"),
+            ("after 3 s: node 2 is killed", "none of `at 3 s`"),
+            ("at 3: node 2 is killed", "`3` is no time"),
+            ("at 3 s: node 2 is killed\nat 2 s: node 1 is killed", "one above is at 3 s"),
+            ("in the end: node 2 is killed", "come `at` a time"),
+            ("in the end: ann has tickets", "write `expect ann has tickets`"),
+            ("at 1 s: expect the cluster answered every request", "expect it `in the end`"),
+            ("at 1 s: all nodes lose power\nat 2 s: it is killed", "line 2: `it` is whom"),
+            (&"at 1 s: a node hangs\n".repeat(STEPS_MAX + 1), "at most 2000 steps"),
+            (&"x".repeat(201), "longer than 200"),
+        ] {
+            let error = Script::read(text).expect_err(text);
+            assert!(error.contains(words), "{error}");
+        }
+    }
+}

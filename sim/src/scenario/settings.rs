@@ -1,0 +1,242 @@
+//! What a scenario can set, and the plain world in which it plays otherwise.
+
+use crate::options::market::{Market, Opening};
+use crate::options::mix::Mix;
+use crate::options::web::ProviderOptions;
+use crate::options::{Options, Tuning};
+use crate::plan::Plan;
+use crate::power::EDGES;
+use crate::sentence::read_span;
+use std::ops::RangeInclusive;
+use std::time::Duration;
+use vestibule_engine::{Method, Millis};
+use vestibule_gateway::GatewayConfig;
+
+/// A line `name = value`.
+pub(crate) struct Setting {
+    pub(crate) name: &'static str,
+    /// Its value in the plain world.
+    pub(crate) plain: &'static str,
+    pub(crate) about: &'static str,
+    pub(super) apply: fn(&mut Plan, &str) -> Result<(), String>,
+}
+
+/// A row of [`SETTINGS`], whose last part is what the setting does.
+macro_rules! setting {
+    ($name:literal, $plain:literal, $about:literal, |$plan:pat_param, $value:ident| $does:expr) => {
+        Setting {
+            name: $name,
+            plain: $plain,
+            about: $about,
+            apply: |$plan, $value| {
+                $does;
+                Ok(())
+            },
+        }
+    };
+}
+
+/// All settings, in the order in which they are applied.
+pub(crate) const SETTINGS: &[Setting] = &[
+    setting!("like", "", "`seed 7`: all that is not set here is as that seed draws it", |plan, value| {
+        let seed = value.strip_prefix("seed").ok_or("write `like = seed 7`")?;
+        *plan = Plan::of(Options::of(number(seed, 0..=u64::MAX)?));
+    }),
+    setting!("faults", "none", "`random`: the faults that the seed draws come as well", |plan, value| {
+        if choice(value, &[("none", true), ("random", false)])? {
+            plan.options.faults.weights.clear();
+            plan.lull = Duration::ZERO;
+        } else if plan.options.faults.gap_max.is_zero() {
+            Err("random faults are those of a seed: add `like = seed 7`")?;
+        }
+    }),
+    setting!("seed", "1", "decides all luck: when packets arrive, what buyers want", |plan, value| {
+        plan.options.seed = number(value, 0..=u64::MAX)?
+    }),
+    setting!("nodes", "3", "3 to 7", |plan, value| plan.options.nodes = number(value, 3..=7)?),
+    setting!("spares", "", "machines for new nodes; as many as the steps may need", |plan, value| {
+        plan.options.spares = number(value, 0..=16)?
+    }),
+    setting!("groups", "1", "shard groups, 1 to 8", |plan, value| plan.options.groups = number(value, 1..=8)? as u32),
+    setting!("gateways", "1", "1 to 4", |plan, value| plan.options.gateways = number(value, 1..=4)? as usize),
+    setting!("buyers", "3", "without a name, beside each gateway; they call the cluster itself", |plan, value| {
+        plan.options.buyers = number(value, 0..=50)? as usize
+    }),
+    setting!("visitors", "2", "without a name, on each of their machines; they come over HTTP", |plan, value| {
+        plan.options.web.visitors = number(value, 0..=9)? as usize
+    }),
+    setting!("visitor machines", "1", "1 to 4", |plan, value| plan.options.web.hosts = number(value, 1..=4)? as usize),
+    setting!("think", "500 ms", "the longest pause of both between two steps", |plan, value| {
+        plan.options.think_max = span(value, 10..=60_000)?
+    }),
+    setting!("away", "2 s", "how long visitors are gone who walk away without a word", |plan, value| {
+        plan.options.web.away = read_span(value)?
+    }),
+    setting!("showtimes", "1", "1 or 2; buyers with a name go to the first", |plan, value| {
+        let (count, market) = (number(value, 1..=2)? as usize, &mut plan.options.market);
+        market.methods.resize(count, market.methods[0]);
+        market.openings.resize(count, market.openings[0]);
+        plan.options.showtimes = count;
+    }),
+    setting!("seats", "300", "of each showtime, 60 to 2000", |plan, value| {
+        plan.options.seats = number(value, 60..=2_000)? as usize
+    }),
+    setting!("line", "none", "`fifo` or `draw`: a waiting line, which opens after a second", |plan, value| {
+        let methods = [("none", Method::Passthrough), ("fifo", Method::Fifo), ("draw", Method::Draw)];
+        plan.options.market.methods.fill(choice(value, &methods)?);
+        plan.options.market.openings.fill(Opening::After(Duration::from_secs(1)));
+    }),
+    setting!("rate", "1200", "calls of the line a minute", |plan, value| {
+        plan.options.market.admission.rate_per_minute = number(value, 1..=60_000)? as u32
+    }),
+    setting!("room", "20", "how many may shop at once", |plan, value| {
+        plan.options.market.admission.active_max = number(value, 1..=1_000)? as u32
+    }),
+    setting!("call", "3 s", "how long a call of the line waits", |plan, value| {
+        plan.options.market.admission.claim_ttl = Millis(span(value, 1_000..=600_000)?.as_millis() as u64)
+    }),
+    setting!("session", "10 s", "how long whoever was called may shop", |plan, value| {
+        plan.options.market.admission.session_ttl = Millis(span(value, 1_000..=600_000)?.as_millis() as u64)
+    }),
+    setting!("hold", "8 s", "how long a hold lasts", |plan, value| {
+        plan.options.hold_ttl = span(value, 1_000..=600_000)?
+    }),
+    setting!("payment", "8 s", "how long an order waits for its payment", |plan, value| {
+        plan.options.payment_ttl = span(value, 1_000..=30_000)?
+    }),
+    setting!("waitlist", "no", "`yes`: seats that come free are offered", |plan, value| {
+        plan.options.market.waitlist = choice(value, YES)?
+    }),
+    setting!(
+        "organiser",
+        "idle",
+        "`steady`: pauses, blocks and refunds; `restless`: changes rate and room too; `sells out`: blocks all",
+        |plan, value| {
+            let moods = ["idle", "steady", "restless", "sells out"].map(|mood| (mood, mood));
+            let mood = choice(value, &moods)?;
+            plan.is_organiser_idle = mood == "idle";
+            (plan.options.market.is_steady, plan.options.market.sells_out) = (mood != "restless", mood == "sells out");
+        }
+    ),
+    setting!(
+        "provider",
+        "reliable",
+        "of payments; `slow`, or `unreliable`: it also loses charges and answers",
+        |plan, value| {
+            let slow = ProviderOptions { slow: 100, slow_max: 1_500, ..ProviderOptions::default() };
+            let unreliable =
+                ProviderOptions { lost: 30, missed: 20, notice_max: 3_000, again: 30, bounced: 40, ..slow };
+            let providers = [("reliable", ProviderOptions::default()), ("slow", slow), ("unreliable", unreliable)];
+            plan.options.web.provider = choice(value, &providers)?;
+        }
+    ),
+    setting!(
+        "tuning",
+        "usual",
+        "the product's own times and bounds of nodes, which seeds make tight",
+        |plan, value| {
+            choice(value, &[("usual", ())])?;
+            let options = &mut plan.options;
+            options.heartbeat = Duration::from_millis(100);
+            options.election = (Duration::from_millis(200), Duration::from_millis(350));
+            options.latency = (Duration::ZERO, Duration::from_millis(2));
+            (options.snapshot_entries, options.tuning, options.retention) = (200, Tuning::default(), None);
+        }
+    ),
+    setting!(
+        "timeouts",
+        "usual",
+        "gateways and HTTP clients wait for several seconds, and have room",
+        |plan, value| {
+            choice(value, &[("usual", ())])?;
+            let (gateway, client) = (&mut plan.options.web.gateway, &mut plan.options.web.client);
+            let seconds = Duration::from_secs;
+            (gateway.requests_max, gateway.write_patience) = (200, seconds(6));
+            (gateway.request_timeout, gateway.drain_timeout) = (seconds(8), seconds(10));
+            (client.attempt_timeout, client.call_timeout) = (seconds(10), seconds(12));
+        }
+    ),
+    setting!("attempts", "4", "of an HTTP client for one call", |plan, value| {
+        plan.options.web.client.attempts_max = number(value, 1..=10)? as u32
+    }),
+    setting!("snapshots", "200", "entries from one snapshot to the next", |plan, value| {
+        plan.options.snapshot_entries = number(value, 20..=100_000)?
+    }),
+    setting!("proposals", "", "how many may wait for a group", |plan, value| {
+        plan.options.tuning.proposals.len_max = number(value, 2..=100_000)? as usize
+    }),
+    setting!("latency", "0 ms to 2 ms", "how long a packet takes", |plan, value| {
+        let (least, most) = value.split_once(" to ").ok_or("write `latency = 5 ms to 20 ms`")?;
+        let least = span(least, 0..=50)?;
+        plan.options.latency = (least, span(most, least.as_millis() as u64..=50)?);
+    }),
+    setting!("tick", "1 ms", "a step of the simulation; longer ones play faster", |plan, value| {
+        plan.options.tick = span(value, 1..=10)?
+    }),
+    setting!("clocks", "right", "seeds set them a little off", |plan, value| {
+        choice(value, &[("right", ())])?;
+        plan.options.base_skew_ms.clear();
+    }),
+    setting!("upgrade", "no", "one seed in three upgrades its nodes while they sell", |plan, value| {
+        choice(value, &[("no", ())])?;
+        plan.options.upgrade = None;
+    }),
+    setting!("edge", "none", "an EDGE, at which open faults in a write mostly come", |plan, value| {
+        let edges: Vec<_> = EDGES.iter().map(|&(edge, name)| (name, Some(edge))).chain([("none", None)]).collect();
+        plan.options.faults.edge = choice(value, &edges)?;
+    }),
+    setting!("sale", "", "how long faults may come; otherwise until 3 s after the last step", |plan, value| {
+        plan.sale = read_span(value)?
+    }),
+    setting!("lull", "0 s", "how long the sale goes on once all faults are over", |plan, value| {
+        plan.lull = read_span(value)?
+    }),
+    setting!(
+        "thorough",
+        "yes",
+        "the sale goes on until enough was sold and every fault has taken effect",
+        |plan, value| { plan.is_thorough = choice(value, YES)? }
+    ),
+];
+
+const YES: &[(&str, bool)] = &[("yes", true), ("no", false)];
+
+/// The world of a scenario that sets nothing: small, and with nothing wrong in it.
+pub(super) fn plain() -> Plan {
+    let mut options = Options::of(0);
+    (options.spares, options.spares_join, options.faults) = (0, false, Mix::default());
+    (options.segment_len, options.resident_bytes) = (256 << 10, 1 << 20);
+    (options.checkpoint_interval, options.checkpoint_bytes) = (Duration::from_millis(200), 16 << 20);
+    options.chaos = Duration::from_secs(5);
+    options.market = Market { storm: false, best: 40, again: 5, ..options.market };
+    let GatewayConfig { first_token_keys, heavy_work, .. } = options.web.gateway;
+    let (head_timeout, body_timeout) = (Duration::from_secs(2), Duration::from_secs(2));
+    let usual = GatewayConfig { connections_max: 512, head_timeout, body_timeout, ..GatewayConfig::default() };
+    options.web.gateway = GatewayConfig { first_token_keys, heavy_work, ..usual };
+    (options.web.client, options.web.again) = (Default::default(), 5);
+    let mut plan = Plan::of(options);
+    for setting in SETTINGS.iter().filter(|setting| !setting.plain.is_empty()) {
+        (setting.apply)(&mut plan, setting.plain).expect("every plain value is one that can be set");
+    }
+    plan
+}
+
+fn number(value: &str, range: RangeInclusive<u64>) -> Result<u64, String> {
+    let wrong = || match *range.end() {
+        u64::MAX => format!("`{}` is no whole number", value.trim()),
+        most => format!("`{}` is no number from {} to {most}", value.trim(), range.start()),
+    };
+    value.trim().parse().ok().filter(|number| range.contains(number)).ok_or_else(wrong)
+}
+
+fn span(value: &str, millis: RangeInclusive<u64>) -> Result<Duration, String> {
+    let span = read_span(value)?;
+    let wrong = || format!("`{}` is not from {} ms to {} ms", value.trim(), millis.start(), millis.end());
+    Some(span).filter(|span| millis.contains(&(span.as_millis() as u64))).ok_or_else(wrong)
+}
+
+fn choice<T: Clone>(value: &str, choices: &[(&str, T)]) -> Result<T, String> {
+    let names = || choices.iter().map(|(name, _)| format!("`{name}`")).collect::<Vec<_>>().join(", ");
+    let found = choices.iter().find(|(name, _)| *name == value);
+    found.map(|(_, chosen)| chosen.clone()).ok_or_else(|| format!("`{value}` is not one of {}", names()))
+}

@@ -1,0 +1,249 @@
+//! Reads and writes sentences by their patterns.
+
+use super::list::patterns;
+use super::words::{Span, millis, split};
+use super::{Meaning, Sentence, Who};
+use crate::power::EDGES;
+use std::fmt;
+use std::time::Duration;
+use vestibule_engine::GroupId;
+
+/// Words that are no names.
+const RESERVED: [&str; 10] = ["a", "all", "expect", "gateway", "it", "its", "leader", "node", "nodes", "the"];
+/// The most letters of a name.
+const NAME_LEN_MAX: usize = 24;
+/// How many patterns are suggested for a sentence that fits none.
+const SUGGESTED: usize = 3;
+
+impl Sentence {
+    /// Reads a sentence whose meaning is wanted. `it` is whom the last fault named.
+    pub(crate) fn read(text: &str, it: Option<&Who>, is_wanted: fn(Meaning) -> bool) -> Result<Self, String> {
+        let mut words = split(text);
+        // "Its disk" is "the disk of it".
+        if let [first, thing, ..] = &words[..]
+            && first == "its"
+        {
+            let whole = ["the", thing, "of", "it"].map(str::to_owned);
+            words.splice(..2, whole);
+        }
+        let words: Vec<&str> = words.iter().map(|word| if word == "seat" { "seats" } else { word }).collect();
+        let wanted = || patterns().filter(|(meaning, _)| is_wanted(*meaning));
+        let mut forms = wanted().flat_map(|(meaning, pattern)| forms(pattern).map(move |form| (meaning, form)));
+        forms.find_map(|(meaning, form)| fill(Self::open(meaning), &form, &words, it)).ok_or_else(|| {
+            if it.is_none() && Self::read(text, Some(&Who::AnyNode), is_wanted).is_ok() {
+                return "`it` is whom the last fault struck, and no fault above names a machine".to_owned();
+            }
+            let mut near: Vec<&str> = wanted().map(|(_, pattern)| pattern).collect();
+            near.sort_by_key(|pattern| std::cmp::Reverse(likeness(pattern, &words)));
+            format!(
+                "`{}` is not understood. The nearest sentences are:\n    {}",
+                text.trim(),
+                near[..SUGGESTED].join("\n    ")
+            )
+        })
+    }
+
+    /// The sentence in this form, if that has a blank for all that it says, and no other.
+    fn write(&self, form: &[&str]) -> Option<String> {
+        let mut left = self.clone();
+        let mut words = Vec::new();
+        for word in form {
+            words.push(match *word {
+                "NODE" | "GATEWAY" | "NAME" | "SERVICE" | "MACHINE" | "MACHINES" => {
+                    let who = left.who.take().or_else(|| left.other.take())?;
+                    (who == Who::It || fits(word, &who)).then(|| who.to_string())?
+                }
+                "GROUP" => left.group.take()?.to_string(),
+                "EDGE" => left.edge.take()?.to_string(),
+                "TIME" => Span(left.span.take()?).to_string(),
+                "DELAY" | "OFFSET" => {
+                    let amount = left.amount.take()?;
+                    let sign = if amount < 0 { "-" } else { "" };
+                    format!("{sign}{}", Span(Duration::from_millis(amount.unsigned_abs())))
+                }
+                "PERCENT" => format!("{} %", left.amount.take()?),
+                "COUNT" => left.amount.take()?.to_string(),
+                "seats" if self.amount == Some(1) && form[0] == "NAME" => "seat".to_owned(),
+                word => word.to_owned(),
+            });
+        }
+        (left == Self::open(self.meaning)).then(|| words.join(" "))
+    }
+}
+
+impl fmt::Display for Sentence {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let own = patterns().filter(|(meaning, _)| *meaning == self.meaning);
+        match own.flat_map(|(_, pattern)| forms(pattern)).find_map(|form| self.write(&form)) {
+            Some(text) => f.write_str(&text),
+            None => write!(f, "{:?}", self.meaning),
+        }
+    }
+}
+
+/// The words of a pattern, with and without each part in brackets.
+fn forms(pattern: &str) -> impl Iterator<Item = Vec<&str>> {
+    // Every second part stood in brackets.
+    let parts: Vec<&str> = pattern.split(['[', ']']).collect();
+    (0..1_u32 << (parts.len() / 2)).map(move |taken| {
+        let kept = parts.iter().enumerate().filter(|(index, _)| index % 2 == 0 || taken >> (index / 2) & 1 == 1);
+        kept.flat_map(|(_, part)| part.split_whitespace()).collect()
+    })
+}
+
+/// Fills the blanks of a form from the words, if they are of that form.
+fn fill(mut sentence: Sentence, form: &[&str], mut words: &[&str], it: Option<&Who>) -> Option<Sentence> {
+    for blank in form {
+        let len = match (*blank, words) {
+            ("NODE" | "GATEWAY" | "NAME" | "SERVICE" | "MACHINE" | "MACHINES", _) => {
+                let (who, len) = who(words)?;
+                fits(blank, if who == Who::It { it? } else { &who }).then_some(())?;
+                *(if sentence.who.is_none() { &mut sentence.who } else { &mut sentence.other }) = Some(who);
+                len
+            }
+            ("GROUP", [word, ..]) => {
+                sentence.group = Some(group(word)?);
+                1
+            }
+            ("EDGE", [word, ..]) => {
+                sentence.edge = Some(EDGES.iter().find(|(_, name)| name == word)?.0);
+                1
+            }
+            ("TIME", [number, unit, ..]) => {
+                sentence.span = Some(Duration::from_millis(u64::try_from(millis(number, unit)?).ok()?));
+                2
+            }
+            ("DELAY" | "OFFSET", [number, unit, ..]) => {
+                sentence.amount = Some(millis(number, unit).filter(|millis| *millis >= 0 || *blank == "OFFSET")?);
+                2
+            }
+            ("PERCENT", [number, "%", ..]) | ("COUNT", [number, ..]) => {
+                sentence.amount = Some(number.parse::<u32>().ok()?.into());
+                if *blank == "PERCENT" { 2 } else { 1 }
+            }
+            (_, [word, ..]) if word == blank => 1,
+            _ => return None,
+        };
+        words = &words[len..];
+    }
+    words.is_empty().then_some(sentence)
+}
+
+/// Whom the first words name, and how many these are.
+fn who(words: &[&str]) -> Option<(Who, usize)> {
+    Some(match words {
+        ["node", number, ..] => (Who::Node(number.parse().ok()?), 2),
+        ["gateway", number, ..] => (Who::Gateway(number.parse().ok()?), 2),
+        ["the", "leader", "of", name, ..] => (Who::Leader(group(name)?), 4),
+        ["a", "follower", "of", name, ..] => (Who::Follower(group(name)?), 4),
+        ["a", "node", ..] => (Who::AnyNode, 2),
+        ["a", "leader", ..] => (Who::AnyLeader, 2),
+        ["a" | "the", "gateway", ..] => (Who::AnyGateway, 2),
+        ["the" | "all", "others", ..] => (Who::Others, 2),
+        ["all", ..] => (Who::Others, 1),
+        ["it", ..] => (Who::It, 1),
+        [name, ..] if is_name(name) => (Who::Named((*name).to_owned()), 1),
+        _ => return None,
+    })
+}
+
+/// Whether a machine can be called so.
+pub(crate) fn is_name(word: &str) -> bool {
+    word.len() <= NAME_LEN_MAX
+        && word.starts_with(|sign: char| sign.is_ascii_lowercase())
+        && word.chars().all(|sign| sign.is_ascii_lowercase() || sign.is_ascii_digit() || sign == '-')
+        && !RESERVED.contains(&word)
+        && group(word).is_none()
+}
+
+fn group(word: &str) -> Option<GroupId> {
+    word.strip_prefix('g')?.parse().ok().map(GroupId)
+}
+
+/// Whether somebody may stand in a blank.
+fn fits(blank: &str, who: &Who) -> bool {
+    match blank {
+        "NODE" => who.is_node(),
+        "GATEWAY" => who.is_gateway(),
+        "NAME" | "SERVICE" => matches!(who, Who::Named(_)),
+        "MACHINE" => *who != Who::Others,
+        _ => true,
+    }
+}
+
+/// How much a pattern has in common with words. Long words count more, and so do their first letters alone.
+fn likeness(pattern: &str, words: &[&str]) -> usize {
+    let own: Vec<String> = pattern.split([' ', '[', ']']).map(str::to_lowercase).collect();
+    let shared = |word: &&str| {
+        let same =
+            own.iter().map(|other| word.chars().zip(other.chars()).take_while(|(one, other)| one == other).count());
+        same.max().filter(|len| *len >= word.len().min(3)).map_or(0, |len| len * len)
+    };
+    words.iter().filter(|word| !RESERVED.contains(word)).map(shared).sum()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kind::{KINDS, Kind};
+
+    fn read(text: &str) -> Result<Sentence, String> {
+        Sentence::read(text, Some(&Who::Node(1)), |_| true)
+    }
+
+    #[test]
+    fn every_form_of_every_pattern_is_read_and_written_again() {
+        for (meaning, form) in patterns().flat_map(|(meaning, pattern)| forms(pattern).map(move |form| (meaning, form)))
+        {
+            let sample = |word: &&'static str| match *word {
+                "NODE" => "a follower of g2",
+                "GATEWAY" => "gateway 2",
+                "NAME" | "SERVICE" | "MACHINE" => "ann",
+                "MACHINES" => "the others",
+                "GROUP" => "g1",
+                "EDGE" => "frame-sync",
+                "TIME" => "1.5 s",
+                "DELAY" => "20 ms",
+                "OFFSET" => "-3 s",
+                "PERCENT" => "10 %",
+                "COUNT" => "2",
+                word => word,
+            };
+            let text = form.iter().map(sample).collect::<Vec<_>>().join(" ");
+            let sentence = read(&text).expect("it is understood");
+            assert_eq!((sentence.meaning, sentence.to_string()), (meaning, text));
+        }
+    }
+
+    #[test]
+    fn every_kind_of_fault_has_a_sentence() {
+        for (kind, name, _) in KINDS {
+            assert!(patterns().any(|(meaning, _)| meaning == Meaning::Fault(*kind)), "{name}");
+        }
+    }
+
+    #[test]
+    fn a_sentence_may_be_written_as_people_write() {
+        assert_eq!(read("Node-2 is killed for 3s."), read("node 2 is killed for 3000 ms"));
+        assert_eq!(read("its disk is slow"), read("the disk of it is slow"));
+        let cut = read("the leader of g1 is cut off from all for 3 s").expect("it is understood");
+        assert_eq!((cut.who, cut.other), (Some(Who::Leader(GroupId(1))), Some(Who::Others)));
+    }
+
+    #[test]
+    fn it_is_whom_the_last_fault_named() {
+        let kind = |it: Option<Who>| Sentence::read("it is killed", it.as_ref(), |_| true).map(|it| it.kind());
+        assert_eq!(kind(Some(Who::AnyLeader)), Ok(Some(Kind::Kill)));
+        assert_eq!(kind(Some(Who::Gateway(1))), Ok(Some(Kind::GatewayDeath)));
+        assert!(kind(None).is_err_and(|error| error.contains("no fault above")));
+    }
+
+    #[test]
+    fn what_is_not_understood_gets_the_nearest_sentences() {
+        let error = read("node 2 gets cut off").expect_err("there is no such sentence");
+        assert!(error.contains("MACHINE is cut off"), "{error}");
+        for wrong in ["", "its", "ann holds -1 seats", "node 2 hangs for", "näme orders", "node 1 hangs for -3 s"] {
+            read(wrong).expect_err(wrong);
+        }
+    }
+}

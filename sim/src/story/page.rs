@@ -1,0 +1,206 @@
+//! Pages that need nothing from outside: that of a run, and that of a folder of runs.
+
+use super::{Telling, brief};
+use crate::trace::{Mark, Trace};
+use minijinja::{AutoEscape, Environment, Value, context};
+use serde::Serialize;
+use std::collections::{BTreeMap, BTreeSet};
+
+const TEMPLATES: [(&str, &str); 3] = [
+    ("shell", include_str!("../../page/shell.html")),
+    ("run", include_str!("../../page/run.html")),
+    ("folder", include_str!("../../page/folder.html")),
+];
+const SCRIPT: &str = include_str!("../../page/run.js");
+const STYLE: &str = include_str!("../../page/page.css");
+
+/// Those who work for the house or for the simulator. They share one lane.
+const STAFF: [&str; 9] =
+    ["caretaker", "closer-", "inspector", "offender", "organiser", "promoter", "registrar", "relay-", "sink"];
+
+/// What stands above the lanes.
+#[derive(Debug, Clone, Serialize)]
+pub(crate) struct Heading {
+    /// `Seed 7`, or the scenario.
+    pub(crate) name: String,
+    pub(crate) about: String,
+    pub(crate) options: String,
+    pub(crate) commit: &'static str,
+    pub(crate) replay: String,
+}
+
+/// What the script draws. Times are milliseconds.
+#[derive(Default, Serialize)]
+struct Drawing {
+    end: u64,
+    lanes: Vec<String>,
+    /// Time, lane, host and text.
+    lines: Vec<(u64, usize, String, String)>,
+    stories: BTreeMap<String, BTreeSet<usize>>,
+    faults: Vec<Bar>,
+    /// Who led which group; the text is the group.
+    leads: Vec<Bar>,
+    downs: Vec<Bar>,
+    stages: Vec<(u64, &'static str)>,
+    /// The line at which the run was found wrong, and the checker's word.
+    broken: Option<(usize, String)>,
+}
+
+/// Something that lasts, and the line at which it begins.
+#[derive(Serialize)]
+struct Bar {
+    from: u64,
+    to: u64,
+    lanes: Vec<usize>,
+    text: String,
+    line: usize,
+}
+
+/// The page of a run that has ended, with this failure if it has one.
+pub(crate) fn of_run(heading: &Heading, trace: &Trace, failure: Option<&str>) -> Result<String, minijinja::Error> {
+    let failure = failure.map(brief);
+    let drawing = draw(trace, failure.as_deref());
+    let (seconds, events, faults) = (drawing.end as f64 / 1e3, drawing.lines.len(), drawing.faults.len());
+    let elections = drawing.leads.len();
+    // No text may end the element that it stands in.
+    let data = serde_json::to_string(&drawing).unwrap_or_default().replace('<', "\\u003c");
+    let (data, script) = (Value::from_safe_string(data), Value::from_safe_string(SCRIPT.to_owned()));
+    let (run, seconds) = (Value::from(minijinja::value::Serde(heading)), format!("{seconds:.1}"));
+    render("run", context! { run, failure, seconds, events, faults, elections, data, script })
+}
+
+/// The page of a folder, from its records.
+pub(crate) fn of_folder(folder: &impl Serialize) -> Result<String, minijinja::Error> {
+    render("folder", Value::from(minijinja::value::Serde(folder)))
+}
+
+fn render(name: &str, context: Value) -> Result<String, minijinja::Error> {
+    let mut pages = Environment::new();
+    pages.set_auto_escape_callback(|_| AutoEscape::Html);
+    let product = vestibule_web::asset("style.css").map(|file| String::from_utf8_lossy(&file.bytes).into_owned());
+    pages.add_global("style", Value::from_safe_string(product.unwrap_or_default() + STYLE));
+    pages.add_filter("grouped", grouped);
+    TEMPLATES.iter().try_for_each(|(name, text)| pages.add_template(*name, *text))?;
+    pages.get_template(name)?.render(context)
+}
+
+/// A number with its thousands set apart.
+fn grouped(number: u64) -> String {
+    match number {
+        0..1_000 => number.to_string(),
+        _ => format!("{},{:03}", grouped(number / 1_000), number % 1_000),
+    }
+}
+
+fn draw(trace: &Trace, failure: Option<&str>) -> Drawing {
+    let telling = Telling::new(trace.lines());
+    let millis = |index: usize| telling.lines[index].at.as_millis() as u64;
+    let names: BTreeSet<_> = telling.lines.iter().map(|line| lane(&line.host)).map(|name| (rank(name), name)).collect();
+    let lanes: Vec<String> = names.into_iter().map(|(_, name)| name.to_owned()).collect();
+    let lane_of = |host: &str| lanes.iter().position(|name| name == lane(host));
+    let end = (0..telling.lines.len()).map(millis).max().unwrap_or_default();
+    let mut drawing = Drawing { end, ..Drawing::default() };
+    for (line, mark) in trace.marks() {
+        let (at, host) = (millis(line), &telling.lines[line].host);
+        let bar = |to, hosts: &[String], text| Bar {
+            from: at,
+            to,
+            lanes: hosts.iter().filter_map(|host| lane_of(host)).collect(),
+            text,
+            line,
+        };
+        let close = |bars: &mut [Bar], host: &str, text: &str| {
+            let is_it = |bar: &&mut Bar| bar.lanes.first().copied() == lane_of(host) && bar.text == text;
+            bars.iter_mut().rev().find(is_it).into_iter().for_each(|bar| bar.to = at);
+        };
+        match mark {
+            Mark::Fault { hosts, sentence, lasts, .. } => {
+                drawing.faults.push(bar(if lasts { end } else { at }, &hosts, sentence))
+            }
+            Mark::Over { number, .. } => drawing.faults.get_mut(number).into_iter().for_each(|bar| bar.to = at),
+            Mark::Runs { host, is_up: false } => drawing.downs.push(bar(end, &[host], String::new())),
+            Mark::Runs { host, is_up: true } => close(&mut drawing.downs, &host, ""),
+            Mark::Leads { group, leads: true } => {
+                drawing.leads.push(bar(end, std::slice::from_ref(host), group.to_string()))
+            }
+            Mark::Leads { group, leads: false } => close(&mut drawing.leads, host, &group.to_string()),
+            Mark::Stage(name) => drawing.stages.push((at, name)),
+        }
+    }
+    drawing.broken = failure.map(|word| (telling.place_of(word), word.to_owned()));
+    let lines = telling.lines.into_iter();
+    drawing.lines = lines
+        .map(|line| (line.at.as_millis() as u64, lane_of(&line.host).unwrap_or(0), line.host, line.what))
+        .collect();
+    Drawing { lanes, stories: telling.stories, ..drawing }
+}
+
+fn lane(host: &str) -> &str {
+    if STAFF.iter().any(|name| host.strip_prefix(name).is_some_and(|rest| rest.is_empty() || name.ends_with('-'))) {
+        "staff"
+    } else {
+        host
+    }
+}
+
+/// Where a lane stands: nodes first, then what they agree on, and buyers without a name last.
+fn rank(name: &str) -> (u8, usize) {
+    let sorts = [
+        ("world", 0),
+        ("node-", 1),
+        ("g", 2),
+        ("gateway-", 3),
+        ("provider", 5),
+        ("operator", 5),
+        ("staff", 6),
+        ("visitor-", 7),
+        ("buyer-", 8),
+    ];
+    let is_of = |sort: &str| name.strip_prefix(sort).is_some_and(|rest| rest.chars().all(|sign| sign.is_ascii_digit()));
+    sorts.iter().find(|(sort, _)| is_of(sort)).map_or((4, 0), |(_, rank)| (*rank, name.len()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::time::Duration;
+    use vestibule_engine::GroupId;
+
+    #[test]
+    fn what_lasts_is_a_bar_from_its_beginning_to_its_end() {
+        let (trace, hosts) = (Trace::default(), || vec!["node-1".to_owned()]);
+        let marks = [
+            ("node-1", Mark::Leads { group: GroupId(1), leads: true }),
+            (
+                "world",
+                Mark::Fault { number: 0, hosts: hosts(), sentence: "node 1 hangs for 2 s".to_owned(), lasts: true },
+            ),
+            ("node-1", Mark::Leads { group: GroupId(1), leads: false }),
+            ("world", Mark::Over { number: 0, hosts: hosts() }),
+            (
+                "world",
+                Mark::Fault { number: 1, hosts: hosts(), sentence: "node 1 hangs for 9 s".to_owned(), lasts: true },
+            ),
+            ("buyer-100", Mark::Stage("sale")),
+        ];
+        for (second, (host, mark)) in (0..).zip(marks) {
+            trace.set_now(Duration::from_secs(second));
+            trace.mark(host, "", mark);
+        }
+        let drawing = draw(&trace, Some("wrong"));
+        let spans = |bars: &[Bar]| bars.iter().map(|bar| (bar.from, bar.to, bar.lanes.clone())).collect::<Vec<_>>();
+        assert_eq!(drawing.lanes, ["world", "node-1", "buyer-100"]);
+        assert_eq!(spans(&drawing.leads), [(0, 2_000, vec![1])]);
+        assert_eq!(spans(&drawing.faults), [(1_000, 3_000, vec![1]), (4_000, 5_000, vec![1])]);
+    }
+
+    #[test]
+    fn text_stays_text() {
+        let (trace, bad) = (Trace::default(), "</script><img src=x>");
+        trace.note(bad, bad);
+        let text = || bad.to_owned();
+        let heading = Heading { name: text(), about: text(), options: text(), commit: "abc", replay: text() };
+        let page = of_run(&heading, &trace, Some(bad)).expect("it can be made");
+        assert!(!page.contains("<img") && page.matches("</script>").count() == 2, "{page}");
+    }
+}

@@ -1,0 +1,203 @@
+//! A buyer with a name, who does what a scenario says and nothing else. Each has a machine and comes over HTTP.
+
+use super::browser::{Browser, Way};
+use crate::dice::Dice;
+use crate::options::Options;
+use crate::sentence::Act;
+use crate::trace::Trace;
+use crate::visits::{Deed, Said};
+use crate::workload::{Shop, Stage};
+use std::cell::{Cell, RefCell};
+use std::collections::VecDeque;
+use std::time::Duration;
+use tokio::sync::Notify;
+use vestibule_client::{self as api, BestSeats, Client, Error, HoldRequest, IdempotencyKey, TicketState, Token};
+use vestibule_engine::{HoldId, Method, OrderId, ShowtimeId, TicketId, Timestamp, UserId};
+
+/// The pause before a request that got no answer is made again, and between two looks at the line.
+const PAUSE: Duration = Duration::from_millis(100);
+
+/// What the scenario knows of the buyer.
+#[derive(Default)]
+pub(crate) struct Person {
+    /// What is to be done, with how many seats. One deed begins when the one before is over.
+    todo: RefCell<VecDeque<(Act, u32)>>,
+    told: Notify,
+    pub(crate) user: Cell<Option<UserId>>,
+}
+
+impl Person {
+    pub(crate) fn tell(&self, act: Act, seats: u32) {
+        self.todo.borrow_mut().push_back((act, seats));
+        self.told.notify_one();
+    }
+
+    /// Does all that it is told until the run closes.
+    pub(crate) async fn run(&self, name: &str, options: &Options, shop: &Shop, trace: &Trace) {
+        let house = shop.await_house().await;
+        let (showtime, has_line) = (house.showtimes[0], options.market.methods[0] != Method::Passthrough);
+        let mut browser = Browser::new(name.to_owned(), options, shop, house, trace, Dice::new(options.seed, name));
+        let access = loop {
+            match browser.become_guest().await {
+                Some(access) => break access,
+                None => tokio::time::sleep(PAUSE).await,
+            }
+        };
+        self.user.set(browser.user);
+        let (ticket, admission, hold, order) = Default::default();
+        let mut buying = Buying { browser, shop, showtime, has_line, access, ticket, admission, hold, order };
+        loop {
+            let next = self.todo.borrow_mut().pop_front();
+            match next {
+                Some((act, seats)) => {
+                    if let Err(why) = buying.act(act, seats).await {
+                        trace.note(name, format!("GIVES UP: {why}"));
+                    }
+                }
+                None if shop.stage() >= Stage::Closing => return,
+                // Whether it was told something or not is seen above.
+                None => drop(tokio::time::timeout(PAUSE, self.told.notified()).await),
+            }
+        }
+    }
+}
+
+/// How far the buyer has come.
+struct Buying<'a> {
+    browser: Browser,
+    shop: &'a Shop,
+    showtime: ShowtimeId,
+    has_line: bool,
+    access: Token,
+    ticket: Option<TicketId>,
+    admission: Option<Token>,
+    hold: Option<HoldId>,
+    order: Option<OrderId>,
+}
+
+type Http = Client<super::net::HttpConnector>;
+
+impl Buying<'_> {
+    async fn act(&mut self, act: Act, seats: u32) -> Result<(), String> {
+        match act {
+            Act::Join => self.join().await.map(drop),
+            Act::Hold => self.hold(seats).await,
+            Act::Release => self.release().await,
+            Act::Order => self.order().await,
+            Act::Cancel => self.cancel().await,
+            Act::Pay => self.pay("tok_ok").await,
+            Act::PayBadly => self.pay("tok_declined").await,
+            Act::Buy => {
+                self.hold(seats).await?;
+                self.order().await?;
+                self.pay("tok_ok").await
+            }
+        }
+    }
+
+    /// Asks until there is an answer, under one key if it `is_keyed`. `Err` is a refusal.
+    async fn insist<T>(
+        &self,
+        deed: Deed,
+        is_keyed: bool,
+        ask: impl AsyncFn(&Http, &IdempotencyKey) -> Result<T, Error>,
+        read: impl Fn(&Browser, &T) -> Option<Said>,
+    ) -> Result<(Said, T), String> {
+        let (browser, client) = (&self.browser, self.browser.client(Way::Any));
+        let key = client.new_key();
+        loop {
+            let (noted, asked) = (is_keyed.then_some(&key), ask(&client, &key));
+            match browser.note(Way::Any, noted, deed.clone(), asked, |answer| read(browser, answer)).await {
+                (said, Some(answer)) => return Ok((said, answer)),
+                (Said::Unknown(_) | Said::NotDone(_), _) => tokio::time::sleep(PAUSE).await,
+                (said, _) => return Err(format!("{} met {said:?}", deed.name())),
+            }
+        }
+    }
+
+    fn showtime(&self) -> api::ShowtimeId {
+        api::ShowtimeId(self.showtime.to_string())
+    }
+
+    /// The token that allows to shop.
+    fn token(&self) -> &Token {
+        self.admission.as_ref().unwrap_or(&self.access)
+    }
+
+    async fn join(&mut self) -> Result<TicketId, String> {
+        let ask = async |client: &Http, _: &IdempotencyKey| client.join(&self.access, &self.showtime()).await;
+        let (said, _) = self.insist(Deed::Join(self.showtime), false, ask, Browser::read_ticket).await?;
+        let Said::Ticket(seen) = said else { return Err("the ticket cannot be read".to_owned()) };
+        self.ticket = Some(seen.ticket);
+        Ok(seen.ticket)
+    }
+
+    /// Joins the line if that is not done yet, waits for the call, and goes in.
+    async fn go_in(&mut self) -> Result<Token, String> {
+        loop {
+            let ticket = match self.ticket {
+                Some(ticket) => ticket,
+                None => self.join().await?,
+            };
+            let (showtime, id) = (self.showtime(), api::TicketId(ticket.to_string()));
+            let ask = async |client: &Http, _: &IdempotencyKey| client.ticket(&self.access, &showtime, &id).await;
+            match self.insist(Deed::SeeTicket(ticket), false, ask, Browser::read_ticket).await?.1.state {
+                TicketState::Called | TicketState::Shopping => {
+                    let ask =
+                        async |client: &Http, _: &IdempotencyKey| client.claim(&self.access, &showtime, &id).await;
+                    let read = |_: &Browser, admission: &api::Admission| {
+                        let until = u64::try_from(admission.expires_at.unix_timestamp_nanos() / 1_000_000).ok()?;
+                        Some(Said::Admitted(Timestamp(until)))
+                    };
+                    return Ok(self.insist(Deed::Claim(ticket), false, ask, read).await?.1.admission_token);
+                }
+                _ if self.shop.stage() >= Stage::Closing => return Err("the sale ended before the call".to_owned()),
+                TicketState::Prequeue | TicketState::Waiting => {}
+                _ => self.ticket = None,
+            }
+            tokio::time::sleep(PAUSE).await;
+        }
+    }
+
+    async fn hold(&mut self, quantity: u32) -> Result<(), String> {
+        if self.has_line {
+            self.admission = Some(self.go_in().await?);
+        }
+        let wish = HoldRequest::Best { best: BestSeats { quantity, together: Some(false), ..BestSeats::default() } };
+        let deed = Deed::Hold(self.showtime, serde_json::to_string(&wish).unwrap_or_default());
+        let ask =
+            async |client: &Http, key: &IdempotencyKey| client.hold(self.token(), &self.showtime(), &wish, key).await;
+        self.hold = self.insist(deed, true, ask, Browser::read_hold).await?.1.hold_id.0.parse().ok();
+        Ok(())
+    }
+
+    async fn release(&mut self) -> Result<(), String> {
+        let hold = self.hold.take().ok_or("there is no hold to give back")?;
+        let id = api::HoldId(hold.to_string());
+        let ask = async |client: &Http, _: &IdempotencyKey| client.release_hold(self.token(), &id).await;
+        self.insist(Deed::Release(hold), false, ask, |_, ()| Some(Said::Done)).await.map(drop)
+    }
+
+    async fn order(&mut self) -> Result<(), String> {
+        let hold = self.hold.take().ok_or("there is no hold to order")?;
+        let id = api::HoldId(hold.to_string());
+        let ask =
+            async |client: &Http, key: &IdempotencyKey| client.order(self.token(), &id, "buyer@example.org", key).await;
+        self.order = self.insist(Deed::Order(hold), true, ask, Browser::read_order).await?.1.order_id.0.parse().ok();
+        Ok(())
+    }
+
+    async fn cancel(&mut self) -> Result<(), String> {
+        let order = self.order.ok_or("there is no order to cancel")?;
+        let id = api::OrderId(order.to_string());
+        let ask = async |client: &Http, key: &IdempotencyKey| client.cancel_order(&self.access, &id, key).await;
+        self.insist(Deed::Cancel(order), true, ask, Browser::read_order).await.map(drop)
+    }
+
+    async fn pay(&mut self, card: &str) -> Result<(), String> {
+        let order = self.order.ok_or("there is no order to pay")?;
+        let id = api::OrderId(order.to_string());
+        let ask = async |client: &Http, key: &IdempotencyKey| client.pay(&self.access, &id, card, key).await;
+        self.insist(Deed::Pay(order, card.to_owned()), true, ask, Browser::read_payment).await.map(drop)
+    }
+}

@@ -1,0 +1,135 @@
+//! Looks into the nodes between two steps.
+
+use super::World;
+use crate::checkers::replica::Running;
+use crate::checkers::{AppliedEntry, Look, NodeLook, StateDigest};
+use crate::host::Standing;
+use crate::player::is_examined;
+use crate::trace::hexadecimal;
+use futures::FutureExt;
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+use vestibule_engine::{GroupId, LEVEL_MAX};
+use vestibule_raft::node::Node;
+use vestibule_raft::types::NodeId;
+use vestibule_raft::wal::LogPosition;
+
+/// How often replicas are compared while the run waits for them to be equal.
+const COMPARE_EVERY: Duration = Duration::from_millis(23);
+
+impl World {
+    pub(super) fn look(&mut self) -> Look {
+        let mut look = Look { at: self.plant.elapsed(), ..Look::default() };
+        for (&id, machine) in &self.plant.machines {
+            // Skip a node that lost its data. It is a new node, and must not be compared with the old one of its
+            // number.
+            let Some(node) = machine.node_or_stopping().filter(|_| machine.standing.get() != Standing::Lost) else {
+                continue;
+            };
+            if machine.is_settling(&node) {
+                continue;
+            }
+            let life = machine.lives();
+            let (seen_life, seen) = self.looked.entry(id).or_default();
+            if *seen_life != life {
+                (*seen_life, *seen) = (life, BTreeMap::new());
+            }
+            let mut now = NodeLook { life, forgot: machine.forgot.get(), ..NodeLook::default() };
+            for group in node.hosted() {
+                let Some(view) = node.view(group) else { continue };
+                let applied = view.applied.map_or(0, |applied| applied.index + 1);
+                let from = seen.insert(group, applied).unwrap_or(0);
+                if let Some(last) = view.applied.filter(|_| applied > from) {
+                    self.unread = look_at_log(&node, id, group, from, last, &mut look).or(self.unread.take());
+                }
+                now.last.extend(node.log(group).last().map(|last| (group, last)));
+                now.groups.insert(group, view);
+                look.replicas.extend(Running::of(&node, group).map(|replica| ((id, group), replica)));
+            }
+            look.nodes.insert(id, now);
+        }
+        look.happenings = self.shop.history.since(self.happenings);
+        self.happenings += look.happenings.len();
+        look.sent = self.shop.take_sent();
+        look.visits = self.shop.web.visits.since(self.visits);
+        self.visits += look.visits.len();
+        look
+    }
+
+    /// Whether all nodes run, every group has a leader, every voter of a group hosts it and every node the directory,
+    /// and all replicas of a group stand at the same entry, the last of their logs, and follow the newest level. Notes
+    /// the states if so.
+    pub(super) fn is_still(&mut self) -> bool {
+        // This reads every state in full, so it is not done at every step.
+        let now = self.plant.elapsed();
+        if now < self.next_comparison {
+            return false;
+        }
+        self.next_comparison = now + COMPARE_EVERY;
+        if self.plant.unsettled().is_some() {
+            return false;
+        }
+        let mut states: BTreeMap<GroupId, (u64, String)> = BTreeMap::new();
+        let mut led: BTreeSet<GroupId> = BTreeSet::new();
+        let mut hosts: BTreeSet<(GroupId, NodeId)> = BTreeSet::new();
+        let mut voters: BTreeSet<(GroupId, NodeId)> = BTreeSet::new();
+        for id in self.plant.members() {
+            let Some(node) = self.plant.machines[&id].node() else { return false };
+            // The directory is everywhere.
+            voters.insert((GroupId::DIRECTORY, id));
+            for group in node.hosted() {
+                let Some(state) = node.state(group) else { return false };
+                let (Some(applied), digest) = state.digest() else { return false };
+                let Some(view) = node.view(group) else { return false };
+                // An entry that is not agreed on yet may still be, or may be truncated.
+                let last = node.log(group).last();
+                if [view.committed, last].into_iter().any(|at| at.is_none_or(|at| at.index != applied.index)) {
+                    return false;
+                }
+                led.extend(view.is_leader.then_some(group));
+                hosts.insert((group, id));
+                voters.extend(view.voters.into_iter().map(|voter| (group, voter)));
+                if state.progress().level != LEVEL_MAX {
+                    return false;
+                }
+                let here = (applied.index, hexadecimal(&digest));
+                if *states.entry(group).or_insert_with(|| here.clone()) != here {
+                    return false;
+                }
+            }
+        }
+        let count = self.options.groups as usize + 1;
+        if states.len() != count || led.len() != count || !voters.is_subset(&hosts) {
+            return false;
+        }
+        for (group, (index, digest)) in &states {
+            self.trace.note("world", format!("{group} is at entry {index} everywhere, state {digest}"));
+        }
+        self.summary.states = states;
+        true
+    }
+}
+
+/// Reads the entries that a node has newly applied. Entries that it has purged already came in a snapshot, and were
+/// seen on other nodes. Returns the error if the log cannot be read.
+fn look_at_log(
+    node: &Node,
+    id: NodeId,
+    group: GroupId,
+    from: u64,
+    last: LogPosition,
+    look: &mut Look,
+) -> Option<String> {
+    // After a snapshot is installed and before the log is purged, the log still has entries that the snapshot replaced.
+    let to = if node.log(group).position(last.index) == Some(last) { last.index + 1 } else { from };
+    let read = node.log(group).read_here(from, to, usize::MAX).now_or_never();
+    let entries = match read.expect("reading from a simulated disk never waits") {
+        Ok(entries) => entries,
+        Err(error) => return Some(format!("node {id} cannot read its log of {group}: {error}")),
+    };
+    look.applied.extend(entries.into_iter().map(|(position, body)| AppliedEntry { node: id, group, position, body }));
+    if let Some(state) = node.state(group).filter(|_| is_examined(last.index)) {
+        look.digests.push(StateDigest { node: id, group, applied: last, digest: state.digest().1 });
+    }
+    None
+}

@@ -1,0 +1,170 @@
+//! Counts what a run has done, and says whether that is enough to prove anything.
+
+use super::World;
+use crate::checkers::Violation;
+use crate::history::{Answer, Ask, Happening};
+use crate::kind::Kind;
+use crate::moment::Moment;
+use crate::power::Edge;
+use crate::visits::{self, Deed, Offence, Said, Visit};
+use crate::workload::Stage;
+use std::collections::BTreeMap;
+use std::time::Duration;
+use vestibule_engine::GroupId;
+
+/// A run is void if its shards did fewer commands than this during the sale.
+const OPERATIONS_MIN: u64 = 40;
+/// The same for changes over HTTP. Reads and refusals do not count.
+const VISITS_MIN: u64 = 20;
+/// A run is void unless each of these commands was done this many times: too little was sold.
+const SOLD_MIN: [(&str, u64); 3] = [("HoldSeats", 5), ("PlaceOrder", 2), ("RecordPayment", 1)];
+/// The same over HTTP.
+const SOLD_ONLINE_MIN: [(&str, u64); 3] = [("Hold", 2), ("Order", 1), ("Pay", 1)];
+/// What the error of a command says that was refused for want of memory.
+const SHORT_OF_MEMORY: &str = "short of memory";
+
+/// The result of a run.
+#[derive(Debug, Clone, Default)]
+pub struct Summary {
+    /// Simulated time.
+    pub elapsed: Duration,
+    /// For each group the last index applied, and the state there.
+    pub states: BTreeMap<GroupId, (u64, String)>,
+    /// Calls of clients that were done, by command.
+    pub operations: BTreeMap<String, u64>,
+    /// Commands that shards have done during the sale.
+    pub commands: u64,
+    /// The same by command.
+    pub sold: BTreeMap<String, u64>,
+    /// Calls that were refused, by command.
+    pub refusals: BTreeMap<String, u64>,
+    /// When each call began that ended without a reply.
+    pub unanswered: Vec<Duration>,
+    /// Calls over HTTP that got an answer, by what was asked.
+    pub visits: BTreeMap<String, u64>,
+    /// How many of them changed something during the sale.
+    pub deeds: u64,
+    /// The same by what was asked.
+    pub sold_online: BTreeMap<String, u64>,
+    /// Calls over HTTP that got no answer, or one that leaves their outcome open.
+    pub visits_unanswered: u64,
+    /// Calls over HTTP that had reached a gateway before it was asked to stop, and were answered after that.
+    pub drained: u64,
+    /// The same, but they broke off.
+    pub broken_off: u64,
+    /// Faults that took effect, by kind.
+    pub faults: BTreeMap<Kind, u64>,
+    /// How many times nodes passed each edge.
+    pub passed: BTreeMap<Edge, u64>,
+    /// How many times a node or its machine ended at each edge.
+    pub edges: BTreeMap<Edge, u64>,
+    /// What groups had forgotten: requests that were then done again, and events that were dropped by the end of the
+    /// run.
+    pub forgotten: BTreeMap<&'static str, u64>,
+    /// How many notices of the payment provider came again, and how many came too late.
+    pub webhooks: BTreeMap<&'static str, u64>,
+    /// Counts of an upgrade in mid-sale, see [`Upgrades::counts`](crate::upgrade::Upgrades::counts).
+    pub upgrades: BTreeMap<&'static str, u64>,
+    /// How often each moment of a big night came.
+    pub moments: BTreeMap<Moment, u64>,
+}
+
+impl Summary {
+    /// How many calls that began after `start` ended without a reply.
+    fn unanswered_since(&self, start: Duration) -> usize {
+        self.unanswered.iter().filter(|at| **at >= start).count()
+    }
+}
+
+impl World {
+    /// Checks the demands of the options for the time with faults, which began at `start`.
+    pub(super) fn check_demands(&self, start: Duration) -> Result<(), Violation> {
+        if self.options.demands.short_of_memory && !self.summary.refusals.contains_key(SHORT_OF_MEMORY) {
+            let what = "nothing was refused for want of memory".to_owned();
+            return Err(Violation { checker: "demands", what });
+        }
+        let unanswered = self.summary.unanswered_since(start);
+        let met = self.options.demands.check(
+            unanswered,
+            (self.summary.drained, self.summary.broken_off),
+            &self.terms,
+            &self.plant.terms(),
+        );
+        met.map_err(|what| Violation { checker: "demands", what })
+    }
+
+    /// What was done too rarely for the run to prove anything.
+    pub(super) fn lacks(&self) -> Option<String> {
+        let Summary { sold, sold_online, commands, deeds, .. } = &self.summary;
+        // A scenario may do without either sort of buyers.
+        let (has_buyers, has_visitors) = (self.options.buyers > 0, self.options.web.visitors > 0);
+        if has_buyers && *commands < OPERATIONS_MIN {
+            return Some(format!("shards have done {commands} commands, not {OPERATIONS_MIN}"));
+        }
+        if has_visitors && *deeds < VISITS_MIN {
+            return Some(format!("{deeds} changes were made over HTTP, not {VISITS_MIN}"));
+        }
+        if let Some(moment) = self.options.demands.moments.iter().find(|it| !self.summary.moments.contains_key(it)) {
+            return Some(format!("the moment {moment} never came"));
+        }
+        let too_few = |what: &str, counts: &BTreeMap<String, u64>, wanted: &[(&str, u64)]| {
+            let count = |name: &str| counts.get(name).copied().unwrap_or(0);
+            let (name, min) = wanted.iter().find(|(name, min)| count(name) < *min)?;
+            Some(format!("{name} was done {} times{what}, not {min}", count(name)))
+        };
+        let online = || too_few(" over HTTP", sold_online, &SOLD_ONLINE_MIN).filter(|_| has_visitors);
+        too_few("", sold, &SOLD_MIN).filter(|_| has_buyers).or_else(online)
+    }
+
+    pub(super) fn count(&mut self, happening: &Happening) {
+        let Happening::Answered { call, answer, .. } = happening else { return };
+        match answer {
+            Answer::Reply(reply, _) if reply.result.is_err() => {
+                *self.summary.refusals.entry(call.ask.name()).or_default() += 1
+            }
+            Answer::Reply(..) | Answer::Read(..) | Answer::LookUp(..) => {
+                if matches!(call.ask, Ask::Shard(_)) && self.shop.stage() == Stage::Selling {
+                    self.summary.commands += 1;
+                    *self.summary.sold.entry(call.ask.name()).or_default() += 1;
+                }
+                *self.summary.operations.entry(call.ask.name()).or_default() += 1
+            }
+            // That is an answer, too.
+            Answer::NotDone(why) if why.contains(SHORT_OF_MEMORY) => {
+                *self.summary.refusals.entry(SHORT_OF_MEMORY.to_owned()).or_default() += 1;
+            }
+            Answer::Unknown | Answer::NotDone(_) => self.summary.unanswered.push(call.at),
+        }
+    }
+
+    /// Whether a gateway was asked to stop after the visit must have reached it. A request that is still on its way at
+    /// that moment, on a kept-alive connection, breaks off: HTTP/1 cannot prevent that.
+    fn was_stopped_under(&self, visit: &Visit) -> bool {
+        let reached = visit.at + 4 * self.options.latency.1;
+        self.plant.gateway_stops().iter().any(|&stop| stop >= reached)
+    }
+
+    pub(super) fn count_visit(&mut self, event: &visits::Event) {
+        let visits::Event::Ended { visit, said, .. } = event else { return };
+        if let (Deed::Offend(offence), Said::Endured(_)) = (&visit.deed, said) {
+            let kind = if *offence == Offence::Rush { Kind::GatewayRush } else { Kind::SlowClients };
+            self.plant.tally.happened(kind);
+        }
+        match said {
+            Said::Unknown(_) | Said::NotDone(_) | Said::Unfit(_) => {
+                self.summary.visits_unanswered += 1;
+                let broke_off = !matches!(said, Said::NotDone(_)) && self.was_stopped_under(visit);
+                self.summary.broken_off += u64::from(broke_off);
+            }
+            Said::Refused(..) => *self.summary.visits.entry(format!("{}-refused", visit.deed.name())).or_default() += 1,
+            _ => {
+                self.summary.drained += u64::from(self.was_stopped_under(visit));
+                if self.shop.stage() == Stage::Selling && visit.deed.is_business() {
+                    self.summary.deeds += 1;
+                    *self.summary.sold_online.entry(visit.deed.name()).or_default() += 1;
+                }
+                *self.summary.visits.entry(visit.deed.name()).or_default() += 1;
+            }
+        }
+    }
+}

@@ -1,0 +1,85 @@
+//! Who leads, and since when all has been well.
+
+use crate::checkers::Look;
+use crate::checkers::timely::Health;
+use crate::names::host_name;
+use crate::plant::Plant;
+use crate::trace::{Mark, Trace};
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+use vestibule_engine::GroupId;
+use vestibule_raft::types::NodeId;
+
+/// How often faults are looked for. None that matters is shorter and leaves the leaders as they were.
+const LOOK_EVERY: Duration = Duration::from_millis(10);
+
+#[derive(Default)]
+pub(super) struct Weather {
+    /// Every node that takes itself for the leader of a group, with its term, and since when.
+    leaders: BTreeMap<(GroupId, u64, NodeId), Duration>,
+    /// Nodes that run without a fault.
+    well_since: BTreeMap<NodeId, Duration>,
+    /// The operator has nothing to do.
+    idle_since: Option<Duration>,
+    next: Duration,
+    pub(super) health: Health,
+}
+
+impl Weather {
+    pub(super) fn observe(&mut self, look: &Look, plant: &Plant, groups: usize, trace: &Trace) {
+        self.note_elections(look, trace);
+        if look.at < self.next {
+            return;
+        }
+        self.next = look.at + LOOK_EVERY;
+        let troubled = plant.troubled();
+        let is_well = |node: &NodeId| plant.machines[node].node().is_some() && !troubled.contains(&host_name(*node));
+        let well = plant.machines.keys().filter(|node| is_well(node));
+        self.well_since = well.map(|node| (*node, self.well_since.get(node).copied().unwrap_or(look.at))).collect();
+        self.idle_since = (!plant.operator.is_busy()).then(|| self.idle_since.unwrap_or(look.at));
+        // Of several leaders the last is that of the highest term.
+        let leaders: BTreeMap<_, _> =
+            self.leaders.iter().map(|(&(group, _, node), since)| (group, (node, *since))).collect();
+        let led = leaders.into_iter().filter_map(|(group, (node, since))| {
+            let mut quorums = look.nodes[&node].groups[&group].quorums.iter();
+            let since = since.max(self.idle_since?).max(*self.well_since.get(&node)?);
+            Some((group, quorums.try_fold(since, |since, voters| Some(since.max(self.majority_since(voters)?)))?))
+        });
+        self.health.led_since = led.collect();
+        let is_calm = troubled.is_empty()
+            && self.health.led_since.len() == groups
+            && plant.members().iter().all(is_well)
+            && (1..=plant.gateways.len()).all(|gateway| plant.web.life(gateway).is_some());
+        let since =
+            self.health.led_since.values().copied().fold(self.health.calm_since.unwrap_or(look.at), Duration::max);
+        self.health.calm_since = is_calm.then_some(since);
+    }
+
+    /// Since when the same majority of these has been well.
+    fn majority_since(&self, voters: &BTreeSet<NodeId>) -> Option<Duration> {
+        let mut times: Vec<Duration> = voters.iter().filter_map(|voter| self.well_since.get(voter).copied()).collect();
+        times.sort_unstable();
+        times.get(voters.len() / 2).copied()
+    }
+
+    fn note_elections(&mut self, look: &Look, trace: &Trace) {
+        let views = look.nodes.iter().flat_map(|(node, seen)| seen.groups.iter().map(move |view| (*node, view)));
+        let leaders =
+            views.filter(|(_, (_, view))| view.is_leader).map(|(node, (group, view))| (*group, view.term, node));
+        let leaders: BTreeSet<_> = leaders.collect();
+        for &(group, _, node) in self.leaders.keys().filter(|leader| !leaders.contains(leader)) {
+            trace.mark(host_name(node), format!("LEADER of {group} no more"), Mark::Leads { group, leads: false });
+        }
+        for &(group, term, node) in leaders.iter().filter(|leader| !self.leaders.contains_key(leader)) {
+            trace.mark(
+                host_name(node),
+                format!("LEADER of {group} in term {term}"),
+                Mark::Leads { group, leads: true },
+            );
+        }
+        self.leaders.retain(|leader, _| leaders.contains(leader));
+        for leader in leaders {
+            self.leaders.entry(leader).or_insert(look.at);
+        }
+    }
+}

@@ -1,0 +1,110 @@
+//! The commands, as an engineer uses them.
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+/// Whether it succeeded, and what it printed on its standard output and its standard error.
+fn sim(folder: &Path, args: &[&str]) -> (bool, String, String) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_vestibule-sim"));
+    let output = command.args(args).current_dir(folder).output().expect("the binary starts");
+    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+    (output.status.success(), text(&output.stdout), text(&output.stderr))
+}
+
+/// A folder with a scenario called `it.txt`, in which nobody buys but those with a name.
+fn with_scenario(text: &str) -> tempfile::TempDir {
+    let folder = tempfile::tempdir().expect("a folder");
+    fs::write(folder.path().join("it.txt"), format!("buyers = 0\nvisitors = 0\n{text}")).expect("it can be written");
+    folder
+}
+
+#[test]
+fn buyers_with_a_name_do_what_they_are_told() {
+    let folder = with_scenario(
+        "line = fifo
+         at 0 s: ann joins the line
+         at 0 s: bob holds 1 seat
+         at 0 s: cem holds 1 seat
+         at 0 s: expect ann has no hold
+         at 0 s: ann holds 2 seats
+         by 3 s: expect ann has a hold
+         at 3 s: expect bob has a hold
+         at 3 s: bob gives the seats back
+         at 3 s: cem orders
+         at 3 s: cem cancels the order
+         at 3 s: ann orders
+         at 3 s: ann pays with a bad card
+         at 4 s: expect ann was never charged
+         at 4 s: expect bob has no hold
+         at 4 s: expect cem has no hold
+         at 4 s: ann pays
+         at 4 s: bob pays
+         in the end: expect ann has tickets
+         in the end: expect ann was charged once
+         in the end: expect at least 2 seats are sold
+         in the end: expect at most 2 seats are sold
+         in the end: expect bob has tickets",
+    );
+    let (has_passed, said, _) = sim(folder.path(), &["run", "--scenario", "it.txt"]);
+    assert!(!has_passed && said.contains("GIVES UP: there is no order to pay"), "{said}");
+    assert_eq!(said.matches("TRUE").count(), 10, "{said}");
+    assert!(said.contains("FAILED violation: scenario: `in the end: expect bob has tickets` is not so"), "{said}");
+}
+
+#[test]
+fn a_failure_tells_its_time_and_faults_and_shrinks_to_its_cause() {
+    let folder = with_scenario(
+        "at 0.2 s: node 1 hangs for 200 ms
+         at 0.5 s: node 2 is killed for 5 s
+         at 0.6 s: the disk of node 3 is slow
+         at 1 s: expect node 2 runs
+         at 2 s: a node is killed",
+    );
+    let (has_passed, said, _) = sim(folder.path(), &["explain", "--scenario", "it.txt", "--host", "node-1"]);
+    assert!(!has_passed, "{said}");
+    for words in ["OVER: node 1 hangs", "1 s into the sale", "FAULT kill: node 2", "shrink --scenario it.txt"] {
+        assert!(said.contains(words), "{words}: {said}");
+    }
+    let (has_shrunk, smallest, said) = sim(folder.path(), &["shrink", "--scenario", "it.txt", "--tries", "0"]);
+    let steps: Vec<&str> = smallest.lines().filter(|line| line.starts_with("at ")).collect();
+    assert!(has_shrunk, "{said}");
+    assert_eq!(steps, ["at 500 ms: node 2 is killed for 5 s", "at 1 s: expect node 2 runs"]);
+    fs::write(folder.path().join("small.txt"), smallest).expect("it can be written");
+    assert!(
+        sim(folder.path(), &["run", "--scenario", "small.txt"]).1.contains("`at 1 s: expect node 2 runs` is not so")
+    );
+}
+
+#[test]
+fn a_scenario_that_is_wrong_is_refused_with_its_file_and_line() {
+    let folder = with_scenario("at 1 s: node 2 explodes");
+    let (has_passed, _, said) = sim(folder.path(), &["run", "--scenario", "it.txt"]);
+    assert!(!has_passed && said.starts_with("it.txt: line 3: `node 2 explodes` is not understood"), "{said}");
+}
+
+#[test]
+#[ignore = "long: just long"]
+fn long_a_seed_that_is_written_down_is_the_same_run() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let digest = |args: &[&str]| {
+        let (has_passed, said, _) = sim(folder.path(), args);
+        assert!(has_passed, "{said}");
+        said.lines().find(|line| line.starts_with("trace ")).expect("every run has one").to_owned()
+    };
+    assert_eq!(digest(&["run", "--seed", "5", "--as-scenario", "5.txt"]), digest(&["run", "--scenario", "5.txt"]));
+    let written = fs::read_to_string(folder.path().join("5.txt")).expect("it was written");
+    assert!(written.contains("\nat ") && !written.contains("random"), "{written}");
+}
+
+#[test]
+#[ignore = "long: just long"]
+fn long_a_sweep_goes_on_where_its_folder_stopped() {
+    let folder = tempfile::tempdir().expect("a folder");
+    for passed in 1..=2 {
+        let (has_passed, said, _) = sim(folder.path(), &["sweep", "--seeds", "1", "--first", "3", "--into", "night"]);
+        assert!(has_passed && said.trim_end().ends_with(&format!(": {passed}")), "{said}");
+    }
+    let page = fs::read_to_string(folder.path().join("night/index.html")).expect("a page");
+    assert!(page.contains("2 seeds have passed in a row") && page.contains("3 to 4"), "{page}");
+}

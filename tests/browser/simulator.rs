@@ -1,0 +1,42 @@
+//! The page of a simulated run.
+
+use crate::support::{PROGRAM, turn};
+use crate::{DESK, axe, driver};
+use std::path::Path;
+use std::process::Command;
+
+const SCENARIO: &str = "
+at 0 s: ann buys 2 seats
+at 1 s: the leader of g1 is cut off from all for 1 s
+at 3 s: expect ann has no tickets";
+
+#[test]
+fn the_page_of_a_run_opens_where_it_broke_and_tells_stories() {
+    let _turn = turn();
+    let simulator = Path::new(PROGRAM).with_file_name("vestibule-sim");
+    if !simulator.exists() {
+        return eprintln!("SKIPPED: the simulator is not built; the page of a run was NOT tested");
+    }
+    let Some(driver) = driver("the page of a run") else { return };
+    let folder = tempfile::tempdir().expect("a folder");
+    std::fs::write(folder.path().join("it.txt"), SCENARIO).expect("it can be written");
+    let mut explain = Command::new(simulator);
+    explain.args(["explain", "--scenario", "it.txt", "--html", "run.html"]).current_dir(folder.path());
+    assert!(!explain.output().expect("the simulator runs").status.success(), "ann has tickets");
+
+    let window = driver.window(DESK.0, DESK.1);
+    window.open(&format!("file://{}", folder.path().join("run.html").display()));
+    assert_eq!(window.see("h1"), "Scenario it failed");
+    assert!(window.see("#story .broken").contains("`at 3 s: expect ann has no tickets` is not so"));
+    window.see("#rows .broken");
+    let rows = window.run("return document.querySelectorAll('#rows > *').length").as_u64();
+    assert!(rows.is_some_and(|rows| rows < 40), "only what is in sight is made: {rows:?}");
+    axe::check(&window, "the page of a run");
+
+    window.press("#story .broken .id");
+    assert!(window.see("#story h2").starts_with("The story of Order(g1."));
+    let story = window.run("return document.querySelector('#story').textContent");
+    for words in ["SeatsHeld", "OrderPlaced", "provider", "OrderCompleted"] {
+        assert!(story.as_str().is_some_and(|story| story.contains(words)), "{words}: {story}");
+    }
+}
