@@ -6,7 +6,7 @@ use std::{cell::RefCell, process::ExitCode, rc::Rc, time::Duration};
 use tokio::time::sleep;
 use vestibule_client::{BestSeats, Error, HoldRequest, IdempotencyKey, ShowtimeId, Token};
 use vestibule_engine::Event;
-use vestibule_sim::{Checker, HostResult, Look, Site};
+use vestibule_sim::{HostResult, Look, Site};
 
 /// What outlives the kiosk's process: who stands at the counter, and for whom each order was placed.
 #[derive(Clone, Default)]
@@ -49,32 +49,24 @@ async fn people(site: Site, Stall(counter, _): Stall) -> HostResult {
     Ok(())
 }
 
-/// Nobody gets two seats, as the cluster's log tells it. It keeps those who have one.
-struct OneEach(Stall, BTreeSet<u64>);
-
-impl Checker for OneEach {
-    fn name(&self) -> &'static str {
-        "one each"
-    }
-
-    fn observe(&mut self, look: &Look) -> Result<(), String> {
-        for record in look.played.iter().flat_map(|entry| entry.events()) {
-            let Event::OrderCompleted { order, .. } = record.event else { continue };
-            if let Some(person) = self.0.1.borrow().get(&order.to_string()).filter(|person| !self.1.insert(**person)) {
-                return Err(format!("person {person} gets a second seat, by {order}"));
-            }
+/// Nobody gets two seats, as the cluster's log tells it.
+fn one_each(look: &Look, Stall(_, book): &Stall, seated: &mut BTreeSet<u64>) -> Result<(), String> {
+    for record in look.played.iter().flat_map(|entry| entry.events()) {
+        let Event::OrderCompleted { order, .. } = record.event else { continue };
+        if let Some(person) = book.borrow().get(&order.to_string()).filter(|person| !seated.insert(**person)) {
+            return Err(format!("person {person} gets a second seat, by {order}"));
         }
-        Ok(())
     }
+    Ok(())
 }
 
 fn main() -> ExitCode {
     let stall = Stall::default();
-    let (street, watched) = (stall.clone(), stall.clone());
+    let (street, watched, mut seated) = (stall.clone(), stall.clone(), BTreeSet::new());
     vestibule_sim::simulation!()
         .settings("line = none\ntuning = usual")
         .service("kiosk", move |site| kiosk(site, stall.clone()))
         .workload("people", move |site| people(site, street.clone()))
-        .check(OneEach(watched, BTreeSet::new()))
+        .check_each_step("one each", move |look| one_each(look, &watched, &mut seated))
         .main()
 }

@@ -18,7 +18,7 @@
  */
 
 /** Sizes in pixels: the names of the lanes, the time axis, a row of faults, a leader's stripe, a lane, an event. */
-const NAMES = 76, AXIS = 34, FAULT = 17, STRIPE = 13, LANE = 14, ROW = 24;
+const NAMES = 76, AXIS = 34, FAULT = 17, STRIPE = 13, LANE = 13, ROW = 24;
 /** The most rows of faults. More of them at once lie on each other. */
 const FAULT_ROWS_MAX = 6;
 /** The most pixels for a millisecond, and for the whole run: browsers have a limit. */
@@ -143,6 +143,8 @@ function draw() {
     if (length > 0) pen.fillRect(left, top, length, tall);
     return [left, length];
   };
+  const below = lanes.filter((lane) => lane.top + lane.height > scroller.scrollTop + height + 1).length;
+  part("more", HTMLElement).textContent = below ? `${below} more lanes below: scroll in the picture` : "";
   pen.translate(0, -scroller.scrollTop);
 
   use("--ink", 0.16);
@@ -270,6 +272,8 @@ function showRows() {
     row.classList.toggle("loud", LOUD.test(text));
     row.classList.toggle("broken", index === run.broken?.[0]);
     row.classList.toggle("chosen", index === chosen);
+    // Rows come and go while the list scrolls. The keyboard reaches their ids beside the list, once one is chosen.
+    row.querySelectorAll("button").forEach((id) => (id.tabIndex = -1));
     row.style.top = `${(first + place) * ROW}px`;
     row.addEventListener("click", () => choose(index, true));
     return row;
@@ -277,8 +281,19 @@ function showRows() {
   rows.replaceChildren(...shown);
 }
 
+/**
+ * An order or a hold as the API spells it, in the spelling of this page and in small letters.
+ * @param {string} words
+ */
+function briefly(words) {
+  return words.replace(/^(order|hold)_([0-9a-z]{13})$/, (_, sort, /** @type {string} */ digits) => {
+    const id = [...digits].reduce((sum, digit) => sum * 32n + BigInt("0123456789abcdefghjkmnpqrstvwxyz".indexOf(digit)), 0n);
+    return `${sort}(g${id >> 48n}.${id & ((1n << 48n) - 1n)})`;
+  });
+}
+
 function filter() {
-  const words = find.value.trim().toLowerCase(), lane = laneChoice.value;
+  const words = briefly(find.value.trim().toLowerCase()), lane = laneChoice.value;
   const isOfLane = (/** @type {Line} */ line) =>
     lane === "" || (lane === "faults" ? LOUD.test(line[3]) || line[2] === "world" : line[1] === Number(lane));
   listed = everything.filter((index) => isOfLane(run.lines[index]) && run.lines[index][3].toLowerCase().includes(words));
@@ -304,12 +319,13 @@ function told(index) {
  */
 function choose(index, isTold) {
   chosen = index;
-  if (!listed.includes(index)) {
+  if (isTold && !listed.includes(index)) {
     laneChoice.value = find.value = "";
     filter();
   }
   const top = listed.indexOf(index) * ROW, [at, lane, , text] = run.lines[index];
-  if (top < list.scrollTop || top > list.scrollTop + list.clientHeight - ROW) list.scrollTop = top - list.clientHeight / 2;
+  const isHidden = top < list.scrollTop || top > list.scrollTop + list.clientHeight - ROW;
+  if (top >= 0 && isHidden) list.scrollTop = top - list.clientHeight / 2;
   if (xOf(at) < NAMES || xOf(at) > scroller.clientWidth) scroller.scrollLeft = at * scale - scroller.clientWidth / 2;
   const above = lanes[lane].top - scroller.scrollTop;
   if (above < AXIS || above > scroller.clientHeight - LANE) scroller.scrollTop = lanes[lane].top - scroller.clientHeight / 2;
@@ -337,7 +353,7 @@ function tell(id) {
   aside.scrollTop = 0;
   aside.scrollIntoView({ block: "nearest" });
   lit = new Set(lines);
-  draw();
+  choose(lines.includes(chosen) ? chosen : lines[0], false);
 }
 
 // Wiring ----------------------------------------------------------------------------------------------------------
@@ -370,9 +386,12 @@ canvas.addEventListener("mousemove", (event) => (canvas.title = run.lines[lineUn
 scroller.addEventListener("scroll", draw);
 list.addEventListener("scroll", showRows);
 list.addEventListener("keydown", (event) => {
-  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key], next = step && listed[listed.indexOf(chosen) + step];
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key], place = listed.indexOf(chosen), first = Math.ceil(list.scrollTop / ROW);
+  const isInSight = place >= first - 1 && place >= 0 && place * ROW < list.scrollTop + list.clientHeight;
+  const next = step && listed[isInSight ? place + step : first];
   if (next === undefined) return;
   event.preventDefault();
+  list.focus();
   choose(next, true);
 });
 [laneChoice, find].forEach((control) => control.addEventListener("input", filter));

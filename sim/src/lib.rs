@@ -62,3 +62,15 @@ pub use checkers::{Checker, Look};
 pub use cli::Simulation;
 pub use own::{HostResult, Site};
 pub use turmoil;
+
+/// Begins a [`Simulation`]. The crate that calls this has to depend on `mad-turmoil` 0.2, which replaces the clock and
+/// the random numbers of the whole program: outside a run, `std::time` stands still there.
+#[macro_export]
+macro_rules! simulation {
+    () => {
+        $crate::Simulation::new(|random| {
+            ::mad_turmoil::rand::set_rng(random);
+            ::std::boxed::Box::new(::mad_turmoil::time::SimClocksGuard::init())
+        })
+    };
+}

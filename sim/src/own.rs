@@ -1,6 +1,6 @@
 //! Hosts and checkers of one's own, played against a simulated Vestibule.
 
-use crate::checkers::Checker;
+use crate::checkers::{Checker, Look};
 use crate::dice::Dice;
 use crate::names::{address, gateway_name};
 use crate::net::SimConnector;
@@ -79,6 +79,19 @@ impl Site {
     /// Adds a line to what `explain` shows, in the lane of this host.
     pub fn note(&self, what: impl Into<String>) {
         self.trace.note(self.name, what);
+    }
+}
+
+/// A checker that is only a function, and has no final checks.
+pub(crate) struct EachStep<F>(pub(crate) &'static str, pub(crate) F);
+
+impl<F: FnMut(&Look) -> Result<(), String>> Checker for EachStep<F> {
+    fn name(&self) -> &'static str {
+        self.0
+    }
+
+    fn observe(&mut self, look: &Look) -> Result<(), String> {
+        self.1(look)
     }
 }
 

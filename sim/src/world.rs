@@ -211,8 +211,10 @@ impl World {
             }
         }
         self.check_demands(start)?;
-        let moments = !self.options.demands.moments.is_empty();
-        self.lacks().filter(|_| self.plan.is_thorough || moments).map_or(Ok(()), |what| Err(Failure::Void(what)))
+        let hint = if self.options.scenario.is_some() { "; `thorough = no` lets that pass" } else { "" };
+        self.lacks()
+            .filter(|_| self.plan.is_thorough)
+            .map_or(Ok(()), |what| Err(Failure::Void(format!("too little was sold: {what}{hint}"))))
     }
 
     /// Whether faults go on after this much of the sale.

@@ -225,6 +225,8 @@ impl Line {
             Event::QueueScheduled => self.wait(QueueState::Scheduled),
             Event::DrawPublished(bundle) => self.draw = Some((bundle.entrants, bundle.seed)),
             Event::QueueOpened => {
+                // Every opening begins with a full burst, also after one that was taken back.
+                self.calls.clear();
                 self.state = QueueState::Open;
                 for ticket in self.tickets.iter_mut().filter(|ticket| ticket.state == TicketState::Prequeue) {
                     ticket.state = TicketState::Waiting;
@@ -267,8 +269,6 @@ impl Line {
                 back.is_back = true;
             }
             Event::CallsUndone { tickets } => {
-                // They do not count against the rate of the next opening.
-                self.calls.clear();
                 for &number in tickets {
                     let called = [TicketState::Called, TicketState::Shopping];
                     self.step(number, &called, TicketState::Waiting)?.is_back = true;

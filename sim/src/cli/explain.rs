@@ -5,7 +5,7 @@ use super::process::{commit, typed};
 use crate::story::page::{self, Heading};
 use crate::story::{Telling, brief};
 use crate::trace::{Line, Mark, Trace};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -37,7 +37,7 @@ pub(crate) struct Args {
 
 pub(super) fn main(args: &Args, program: Program) -> Result<ExitCode, String> {
     args.planting.apply()?;
-    let run = program.choose(args.which.seed, args.which.scenario.as_deref())?;
+    let run = program.choose(&args.which)?;
     let summary = if let Some(file) = args.html.clone() {
         let heading = Heading {
             name: run.name.clone(),
@@ -56,7 +56,7 @@ pub(super) fn main(args: &Args, program: Program) -> Result<ExitCode, String> {
             Ok(())
         })?
     } else {
-        say!("{}", run.plan.options);
+        run.announce();
         let Args { host, with, story, width, verbatim, .. } = args;
         let teller = Teller {
             hosts: host.clone(),
@@ -87,6 +87,10 @@ impl Teller {
         let (Telling { lines, stories }, marks) = (Telling::new(trace.lines()), trace.marks());
         let story = story.map(|id| stories.get(id).ok_or_else(|| format!("no order, hold or ticket is called {id}")));
         let story = story.transpose()?;
+        if let Some(host) = self.hosts.iter().find(|host| !lines.iter().any(|line| line.host.starts_with(*host))) {
+            let hosts: BTreeSet<&str> = lines.iter().map(|line| &*line.host).collect();
+            return Err(format!("no host is called {host}. There are: {}", Vec::from_iter(hosts).join(", ")));
+        }
         for (index, line) in (if self.is_verbatim { trace.lines() } else { lines }).into_iter().enumerate() {
             if self.concerns(&line, marks.get(&index)) && story.is_none_or(|story| story.contains(&index)) {
                 self.tell(line).iter().for_each(|line| say!("{line}"));

@@ -22,9 +22,9 @@ mod sweep;
 mod verdict;
 mod words;
 
-use crate::checkers::Checker;
+use crate::checkers::{Checker, Look};
 use crate::names::is_taken;
-use crate::own::{HostResult, Site};
+use crate::own::{EachStep, HostResult, Site};
 use crate::scenario::Script;
 use crate::sentence::is_name;
 use clap::{Parser, Subcommand};
@@ -35,25 +35,13 @@ use std::any::Any;
 use std::collections::BTreeSet;
 use std::process::ExitCode;
 
-/// Begins a [`Simulation`]. The crate that calls this has to depend on `mad-turmoil` 0.2, which replaces the clock and
-/// the random numbers of the whole program: outside a run, `std::time` stands still there.
-#[macro_export]
-macro_rules! simulation {
-    () => {
-        $crate::Simulation::new(|random| {
-            ::mad_turmoil::rand::set_rng(random);
-            ::std::boxed::Box::new(::mad_turmoil::time::SimClocksGuard::init())
-        })
-    };
-}
-
 /// The simulator as a program, with hosts and checkers of one's own. It has all commands of `vestibule-sim`.
 ///
-/// Begin one with [`simulation!`]. `examples/kiosk.rs` shows all of it.
+/// Begin one with [`simulation!`](crate::simulation). `examples/kiosk.rs` shows all of it.
 pub struct Simulation(Program);
 
 impl Simulation {
-    /// See [`simulation!`]. `take_over` gives the process these random numbers, and simulated clocks as long as its
+    /// See [`simulation!`](crate::simulation). `take_over` gives the process these random numbers, and simulated clocks as long as its
     /// result lives.
     #[doc(hidden)]
     pub fn new(take_over: fn(StdRng) -> Box<dyn Any>) -> Self {
@@ -90,6 +78,11 @@ impl Simulation {
     pub fn check(mut self, checker: impl Checker + 'static) -> Self {
         self.0.own.checkers.push(Box::new(checker));
         self
+    }
+
+    /// The same for a function that is shown the world after every step. `Err` is what is wrong.
+    pub fn check_each_step(self, name: &'static str, check: impl FnMut(&Look) -> Result<(), String> + 'static) -> Self {
+        self.check(EachStep(name, check))
     }
 
     /// Runs the command that the command line names. Return this from `main`: the commands start this same program

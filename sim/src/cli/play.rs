@@ -33,44 +33,59 @@ pub(super) struct Program {
 /// A run, as a command line names it.
 #[derive(Debug, clap::Args)]
 pub(super) struct Which {
-    /// The seed of the run.
-    #[arg(required_unless_present = "scenario")]
-    pub(super) seed: Option<u64>,
-    /// A scenario instead of a seed: a file, or one that is built in.
-    #[arg(long, conflicts_with = "seed", value_name = "FILE OR NAME")]
+    /// The seed, which decides everything in the run. With a scenario it decides the luck.
+    #[arg(required_unless_present_any = ["scenario", "named_seed"])]
+    seed: Option<u64>,
+    /// The same.
+    #[arg(long = "seed", value_name = "SEED", conflicts_with = "seed")]
+    named_seed: Option<u64>,
+    /// Plays a scenario: a file, or one that is built in. `run --scenario list` lists those.
+    #[arg(long, value_name = "FILE OR NAME")]
     pub(super) scenario: Option<String>,
+}
+
+impl Which {
+    /// A scenario with the luck that it says itself.
+    pub(super) fn scenario(name: &str) -> Self {
+        Self { seed: None, named_seed: None, scenario: Some(name.to_owned()) }
+    }
 }
 
 /// A run that can be played.
 #[derive(Clone)]
 pub(super) struct Run {
     pub(super) name: String,
-    /// As the command line named it; `None` for a seed.
-    scenario: Option<String>,
+    /// The arguments that name it.
+    args: String,
     pub(super) script: Script,
     pub(super) plan: Plan,
 }
 
 impl Run {
+    /// Prints what is about to be played: of a seed all that it has drawn, of a scenario the sizes.
+    pub(super) fn announce(&self) {
+        let options = self.plan.options.to_string();
+        let lines = if self.plan.options.scenario.is_some() { 1 } else { usize::MAX };
+        options.lines().take(lines).for_each(|line| say!("{line}"));
+    }
+
     /// The arguments of a command for this run.
     pub(super) fn command(&self, command: &str) -> String {
-        match &self.scenario {
-            Some(scenario) => format!("{command} --scenario {}", quoted(scenario)),
-            None if command == "run" => format!("run --seed {}", self.plan.options.seed),
-            None => format!("{command} {}", self.plan.options.seed),
-        }
+        format!("{command}{}", self.args)
     }
 }
 
 impl Program {
     /// The run of a seed, or of a scenario if one is named.
-    pub(super) fn choose(&self, seed: Option<u64>, scenario: Option<&str>) -> Result<Run, String> {
+    pub(super) fn choose(&self, which: &Which) -> Result<Run, String> {
+        let (given, scenario) = (which.seed.or(which.named_seed), which.scenario.as_deref());
         let in_it = |error| format!("{}: {error}", scenario.unwrap_or("the program's settings"));
-        let seed = seed.unwrap_or_default();
+        let seed = given.unwrap_or_default();
         let mut script = match scenario {
             None => Script::of_seed(seed),
             Some(name) => Script::read(&text_of(name)?).map_err(in_it)?,
         };
+        script.settings.extend(scenario.and(given).map(|luck| ("seed", luck.to_string())));
         for (setting, value) in Script::read(self.settings)?.settings {
             script.settings.entry(setting).or_insert(value);
         }
@@ -78,7 +93,9 @@ impl Program {
         let short = scenario.map(|name| Path::new(name).file_stem().unwrap_or_default().to_string_lossy().into_owned());
         let name = short.as_ref().map_or_else(|| format!("Seed {seed}"), |name| format!("Scenario {name}"));
         plan.options.scenario = short.map(|name| &*name.leak());
-        Ok(Run { name, scenario: scenario.map(str::to_owned), script, plan })
+        let scenario = scenario.map(|name| format!(" --scenario {}", quoted(name)));
+        let args = scenario.into_iter().chain(given.map(|seed| format!(" --seed {seed}"))).collect();
+        Ok(Run { name, args, script, plan })
     }
 
     /// Plays a run. A process can do this only once: some libraries keep counters that are never reset.

@@ -1,6 +1,6 @@
 //! `vestibule-sim run`: plays one seed or scenario.
 
-use super::play::{Planting, Program};
+use super::play::{Planting, Program, Which};
 use crate::plan::{Step, When};
 use crate::scenario::{SCENARIOS, Script};
 use crate::sentence::{Meaning, Sentence, Span};
@@ -13,12 +13,8 @@ use std::time::Duration;
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
-    /// The seed, which decides everything in the run.
-    #[arg(long, required_unless_present = "scenario")]
-    seed: Option<u64>,
-    /// Plays a scenario: a file, or one that is built in. `list` lists those.
-    #[arg(long, conflicts_with = "seed", value_name = "FILE OR NAME")]
-    scenario: Option<String>,
+    #[command(flatten)]
+    which: Which,
     /// Writes the trace to this file.
     #[arg(long, value_name = "FILE")]
     trace: Option<PathBuf>,
@@ -30,13 +26,13 @@ pub(crate) struct Args {
 }
 
 pub(super) fn main(args: &Args, program: Program) -> Result<ExitCode, String> {
-    if args.scenario.as_deref() == Some("list") {
+    if args.which.scenario.as_deref() == Some("list") {
         SCENARIOS.iter().for_each(|scenario| say!("{:<20} {}", scenario.name, scenario.about));
         return Ok(ExitCode::SUCCESS);
     }
     args.planting.apply()?;
-    let run = program.choose(args.seed, args.scenario.as_deref())?;
-    say!("{}", run.plan.options);
+    let run = program.choose(&args.which)?;
+    run.announce();
     let (trace_file, scenario_file) = (args.trace.clone(), args.as_scenario.clone());
     let (script, lull) = (run.script.clone(), run.plan.lull);
     let summary = program.play(run, move |trace, _| {

@@ -41,7 +41,7 @@ const PATIENCE: Duration = Duration::from_secs(300);
 
 pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
     args.planting.apply()?;
-    let run = program.choose(args.which.seed, args.which.scenario.as_deref())?;
+    let run = program.choose(&args.which)?;
     let folder = tempfile::tempdir().map_err(|error| format!("there is no folder for temporary files: {error}"))?;
     let mut shrinking = Shrinking::begin(args, &run, program.own.added(), folder.path())?;
     let is_done = shrinking

@@ -2,7 +2,7 @@
 
 use super::forever;
 use super::operations::operations;
-use super::play::{Planting, Program};
+use super::play::{Planting, Program, Which};
 use super::process::{self, Playing, now};
 use super::verdict::simulated_ms;
 use crate::faults::{EDGE_EVERY, KINDS};
@@ -33,6 +33,9 @@ pub(crate) struct Args {
     /// A seed that takes longer than this many seconds of real time has failed.
     #[arg(long, default_value_t = 300)]
     seed_seconds: u64,
+    /// Plays this scenario with the luck of each seed.
+    #[arg(long, value_name = "FILE OR NAME", conflicts_with = "into")]
+    scenario: Option<String>,
     /// Plays on until it is stopped, whatever --seeds says.
     #[arg(long, requires = "into")]
     forever: bool,
@@ -127,13 +130,16 @@ pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
         let bounds = forever::Bounds { seeds, deadline, jobs, patience, shrink_minutes: args.shrink_minutes };
         return forever::main(folder, args.first, &bounds).map_err(|error| format!("{}: {error}", folder.display()));
     }
+    let run = args.scenario.as_deref().map(|name| program.choose(&Which::scenario(name))).transpose()?;
+    let scenario = args.scenario.iter().flat_map(|name| ["--scenario".to_owned(), name.clone()]);
     let mut seeds = args.first..args.first.saturating_add(args.seeds);
     let mut playing: Vec<(u64, Playing)> = Vec::new();
     let mut totals = Totals::new(args.seeds);
     loop {
         while playing.len() < args.jobs.max(1) && deadline.is_none_or(|deadline| now() < deadline) {
             let Some(seed) = seeds.next() else { break };
-            match process::elsewhere(seed).and_then(Playing::begin) {
+            let args = ["run".to_owned(), "--seed".to_owned(), seed.to_string()].into_iter().chain(scenario.clone());
+            match process::again(args).and_then(Playing::begin) {
                 Ok(begun) => playing.push((seed, begun)),
                 Err(error) => totals.fail(seed, error.to_string()),
             }
@@ -152,8 +158,12 @@ pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
         playing = left;
         std::thread::sleep(process::PAUSE);
     }
-    // Settings of one's own may rule out what the product's sweep has to cover.
-    Ok(totals.report(seeds, program.settings.is_empty()))
+    // A scenario, or settings of one's own, may rule out what the product's sweep has to cover.
+    Ok(totals.report(
+        seeds,
+        program.settings.is_empty() && run.is_none(),
+        &run.map_or("run".to_owned(), |run| run.command("run")),
+    ))
 }
 
 impl Totals {
@@ -226,14 +236,14 @@ impl Totals {
             .collect()
     }
 
-    fn report(&self, not_played: Range<u64>, must_cover: bool) -> ExitCode {
+    fn report(&self, not_played: Range<u64>, must_cover: bool, replay: &str) -> ExitCode {
         self.bar.finish_and_clear();
         let took = (now() - self.begun).as_secs_f64();
         for (what, counts) in &self.counts {
             say!("{what}");
             counts.iter().for_each(|(name, count)| say!("  {count:>9}  {name}"));
         }
-        let missing = self.missing();
+        let missing = if must_cover { self.missing() } else { Vec::new() };
         missing.iter().for_each(|what| say!("          0  {what}"));
         let simulated = self.simulated_ms as f64 / 1e3;
         say!(
@@ -250,7 +260,7 @@ impl Totals {
         if self.played == 0 {
             wrong.push_str("no seed passed\n");
         }
-        if must_cover && self.played >= COMPLETE_MIN && !missing.is_empty() {
+        if self.played >= COMPLETE_MIN && !missing.is_empty() {
             let _ = writeln!(
                 wrong,
                 "{} seeds have to cover everything, but these never came: {}",
@@ -259,7 +269,7 @@ impl Totals {
             );
         }
         for (seed, why) in &self.failures {
-            let _ = writeln!(wrong, "seed {seed}: {why}\n    {}", process::typed(&format!("run --seed {seed}")));
+            let _ = writeln!(wrong, "seed {seed}: {why}\n    {}", process::typed(&format!("{replay} --seed {seed}")));
         }
         if wrong.is_empty() {
             return ExitCode::SUCCESS;

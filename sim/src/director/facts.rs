@@ -5,12 +5,12 @@ use crate::plant::Plant;
 use crate::sentence::{Fact, Meaning, Sentence, Who};
 use crate::visits::{self, Charged, Refunded};
 use std::collections::BTreeMap;
-use vestibule_engine::{Event, HoldId, OrderId, PaymentId, PaymentOutcome, SeatId, ShowtimeId, UserId};
+use vestibule_engine::{Event, HoldId, OrderId, PaymentId, PaymentOutcome, Places, SeatId, ShowtimeId, UserId};
 
 #[derive(Default)]
 pub(super) struct Facts {
-    /// Holds that live, with their buyers.
-    holds: BTreeMap<HoldId, UserId>,
+    /// Holds that live, with their buyers and places.
+    holds: BTreeMap<HoldId, (UserId, Places)>,
     buyers: BTreeMap<OrderId, UserId>,
     sold: BTreeMap<(ShowtimeId, SeatId), OrderId>,
     /// What the provider took and gave back, and for which order.
@@ -23,15 +23,12 @@ impl Facts {
         for record in look.played.iter().flat_map(|played| played.events()) {
             let Some(showtime) = record.showtime else { continue };
             match &record.event {
-                Event::SeatsHeld { hold, user, .. } => drop(self.holds.insert(*hold, *user)),
+                Event::SeatsHeld { hold, user, places, .. } => drop(self.holds.insert(*hold, (*user, places.clone()))),
                 Event::HoldReleased { hold, .. } | Event::HoldExpired { hold, .. } => drop(self.holds.remove(hold)),
                 Event::OrderPlaced { order, user, .. } => drop(self.buyers.insert(*order, *user)),
-                // A buyer with a name orders the last hold.
-                Event::OrderCompleted { user, .. }
-                | Event::OrderCanceled { user, .. }
-                | Event::OrderExpired { user, .. } => {
-                    let last = self.holds.iter().rev().find(|(_, of)| *of == user).map(|(hold, _)| *hold);
-                    last.and_then(|hold| self.holds.remove(&hold));
+                // No event says that a hold was bought. Buyers with a name never change theirs, so its places tell.
+                Event::OrderCompleted { user, places, .. } => {
+                    self.holds.retain(|_, (of, held)| (&*of, &*held) != (user, places))
                 }
                 Event::SeatsPurchased { order, places } => {
                     self.sold.extend(places.seats.iter().map(|seat| ((showtime, *seat), *order)));
@@ -72,7 +69,7 @@ impl Facts {
         };
         match meant {
             Fact::HasHold(wanted) => {
-                let holds = self.holds.values().filter(|of| Some(**of) == user).count();
+                let holds = self.holds.values().filter(|(of, _)| Some(*of) == user).count();
                 ((holds > 0) == wanted, format!("holds of theirs: {holds}"))
             }
             Fact::HasTickets(wanted) => {

@@ -26,7 +26,7 @@ const RETRY: Duration = Duration::from_millis(20);
 pub(crate) enum Halt {
     /// What it expects is not so.
     Wrong(Violation),
-    /// A fault could not come.
+    /// A fault could not come, or came too late for what is expected behind it.
     Stuck(String),
 }
 
@@ -96,6 +96,12 @@ impl Director {
                     let name = sentence.who.as_ref().and_then(Who::host).unwrap_or_default();
                     self.trace.note(&name, format!("STEP {sentence}"));
                     self.people[&name].tell(act, sentence.amount.unwrap_or(1) as u32);
+                }
+                Meaning::Fact(_) if step.when.time().is_some_and(|time| now > time + RETRY) => {
+                    return Err(Halt::Stuck(format!(
+                        "`{step}` cannot be judged: a fault above it waited until {}",
+                        Span(now)
+                    )));
                 }
                 Meaning::Fact(_) => self.awaited.push((step, sentence)),
                 _ => {}

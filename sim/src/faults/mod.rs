@@ -234,7 +234,7 @@ impl Faults {
             self.pending.push(Pending { due: now + self.pause(&name, now), heal: Heal::BootHost(name), fault: None });
         }
         while let Some(index) = self.pending.iter().position(|pending| is_due(pending.due)) {
-            let Pending { heal, fault, .. } = self.pending.remove(index);
+            let Pending { heal, fault, due } = self.pending.remove(index);
             match &heal {
                 Heal::Boot(node) => plant.boot(*node),
                 Heal::BootHost(name) => plant.boot_host(name),
@@ -244,7 +244,11 @@ impl Faults {
             }
             if let Some(number) = fault.filter(|_| self.pending.iter().all(|pending| pending.fault != fault)) {
                 let fault = &self.struck[number];
-                self.trace.mark("world", format!("OVER: {fault}"), Mark::Over { number, hosts: hosts(fault) });
+                self.trace.mark(
+                    "world",
+                    format!("OVER{}: {fault}", if due > now { " early, with the sale" } else { "" }),
+                    Mark::Over { number, hosts: hosts(fault) },
+                );
             }
         }
     }

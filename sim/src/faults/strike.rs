@@ -85,6 +85,9 @@ impl Faults {
         let (span, amount) = (fault.span.unwrap_or_default(), fault.amount.unwrap_or_default());
         let delay = Duration::from_millis(amount.unsigned_abs());
         match kind {
+            Kind::Kill | Kind::PowerCut | Kind::LongOutage | Kind::Stall if !plant.is_up(&host_name(node)) => {
+                return None;
+            }
             Kind::Stop => {
                 machine.node()?;
                 self.stays_down.extend(fault.span.map(|span| (node, span)));

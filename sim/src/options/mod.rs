@@ -159,7 +159,9 @@ impl Demands {
             return Err(format!("only {drained} requests were under way when gateways were stopped"));
         }
         if self.calm_after.is_some() && calm != now {
-            return Err(format!("terms were {calm:?} and are {now:?}"));
+            let changed = now.iter().filter(|(group, term)| calm.get(group) != Some(term));
+            let changed: Vec<String> = changed.map(|(group, _)| group.to_string()).collect();
+            return Err(format!("the leader has changed in {}", changed.join(", ")));
         }
         Ok(())
     }

@@ -4,8 +4,8 @@ use super::script::Script;
 use super::settings::{SETTINGS, plain};
 use crate::kind::Kind;
 use crate::names::{is_taken, visitors_name};
-use crate::plan::{Plan, Step};
-use crate::sentence::{Act, Demand, Meaning, Span, Who};
+use crate::plan::{Plan, Step, When};
+use crate::sentence::{Act, Demand, Fact, Meaning, Span, Who};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use std::time::Duration;
@@ -38,7 +38,9 @@ impl Script {
         let options = &mut plan.options;
         match self.last_time() {
             Some(last) if !self.settings.contains_key("sale") => {
-                options.chaos = options.chaos.max(last + AFTER_LAST);
+                let faults = self.steps.iter().filter(|step| step.sentence.kind().is_some());
+                let ends = faults.filter_map(|step| Some(step.when.time()? + step.sentence.span?));
+                options.chaos = ends.fold(options.chaos.max(last + AFTER_LAST), Duration::max);
                 plan.sale = options.chaos;
             }
             Some(last) if last > plan.sale => {
@@ -106,6 +108,11 @@ fn check(step: &Step, plan: &Plan, people: &BTreeSet<String>, added: &Added) -> 
     let limit = |what, range| amount.map_or(Ok(()), |amount| within(what, amount, range));
     match sentence.meaning {
         Meaning::Fact(_) if sentence.named().any(is_open) => Err("name one machine, or write `it`".to_owned()),
+        Meaning::Fact(Fact::HasLeader(_) | Fact::Leads(_) | Fact::IsLedByOther | Fact::Runs(_))
+            if step.when == When::End =>
+        {
+            Err("before the end all nodes lose power and start again: expect this `at` or `by` a time".to_owned())
+        }
         _ if sentence.who.is_some() && sentence.who == sentence.other && !sentence.named().any(is_open) => {
             Err("it names the same on both sides".to_owned())
         }
@@ -131,7 +138,6 @@ fn check_name(
     people: &BTreeSet<String>,
     added: &Added,
 ) -> Result<(), String> {
-    use crate::sentence::Fact::Runs;
     let is_service = added.services.contains(&name);
     let is_host = is_service
         || added.workloads.contains(&name)
@@ -139,7 +145,7 @@ fn check_name(
     match meaning {
         Meaning::Act(_) if is_host || is_taken(name) => Err(format!("`{name}` is taken: call the buyer otherwise")),
         Meaning::Fault(Kind::Kill) if !is_service => Err(format!("`{name}` is no node, gateway or service")),
-        Meaning::Fault(_) | Meaning::Fact(Runs(_)) if is_host => Ok(()),
+        Meaning::Fault(_) | Meaning::Fact(Fact::Runs(_)) if is_host => Ok(()),
         _ if people.contains(name) => Ok(()),
         _ => Err(format!("there is no `{name}`: a buyer with a name has to do something")),
     }
@@ -171,6 +177,7 @@ mod tests {
     fn a_scenario_has_only_its_own_faults_and_the_machines_for_them() {
         let planned = plan("at 9 s: node 2 loses its disks\nat 9 s: shop is killed").expect("it can be played");
         assert_eq!((planned.options.spares, planned.sale), (1, Duration::from_secs(12)));
+        assert_eq!(plan("at 1 s: node 1 is killed for 20 s").expect("it can be played").sale, Duration::from_secs(21));
         assert!(plan("like = seed 2").expect("it can be played").options.faults.weights.is_empty());
     }
 
@@ -191,6 +198,7 @@ mod tests {
             ("at 1 s: ann buys 1 seat\nat 2 s: ann is killed", "no node, gateway or service"),
             ("at 1 s: ann joins the line", "there is no line"),
             ("at 1 s: operator buys 1 seat", "is taken"),
+            ("in the end: expect node 1 leads g1", "all nodes lose power"),
             ("at 1 s: expect a node is down", "name one machine"),
         ] {
             let error = plan(text).expect_err(text);

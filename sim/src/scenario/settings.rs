@@ -167,7 +167,7 @@ pub(crate) const SETTINGS: &[Setting] = &[
     }),
     setting!("latency", "0 ms to 2 ms", "how long a packet takes", |plan, value| {
         let (least, most) = value.split_once(" to ").ok_or("write `latency = 5 ms to 20 ms`")?;
-        let least = span(least, 0..=50)?;
+        let least = span(least, 0..=20)?;
         plan.options.latency = (least, span(most, least.as_millis() as u64..=50)?);
     }),
     setting!("tick", "1 ms", "a step of the simulation; longer ones play faster", |plan, value| {
@@ -185,9 +185,12 @@ pub(crate) const SETTINGS: &[Setting] = &[
         let edges: Vec<_> = EDGES.iter().map(|&(edge, name)| (name, Some(edge))).chain([("none", None)]).collect();
         plan.options.faults.edge = choice(value, &edges)?;
     }),
-    setting!("sale", "", "how long faults may come; otherwise until 3 s after the last step", |plan, value| {
-        plan.sale = read_span(value)?
-    }),
+    setting!(
+        "sale",
+        "",
+        "how long faults may come; otherwise until 3 s after the last step, and until each fault is over",
+        |plan, value| { plan.sale = read_span(value)? }
+    ),
     setting!("lull", "0 s", "how long the sale goes on once all faults are over", |plan, value| {
         plan.lull = read_span(value)?
     }),

@@ -33,6 +33,10 @@ impl Sentence {
             if it.is_none() && Self::read(text, Some(&Who::AnyNode), is_wanted).is_ok() {
                 return "`it` is whom the last fault struck, and no fault above names a machine".to_owned();
             }
+            if let Some(it) = it.filter(|it| !it.is_node() && Self::read(text, Some(&Who::AnyNode), is_wanted).is_ok())
+            {
+                return format!("this can only be said of a node, and `it` is {it} here");
+            }
             let mut near: Vec<&str> = wanted().map(|(_, pattern)| pattern).collect();
             near.sort_by_key(|pattern| std::cmp::Reverse(likeness(pattern, &words)));
             format!(
@@ -136,6 +140,7 @@ fn who(words: &[&str]) -> Option<(Who, usize)> {
         ["gateway", number, ..] => (Who::Gateway(number.parse().ok()?), 2),
         ["the", "leader", "of", name, ..] => (Who::Leader(group(name)?), 4),
         ["a", "follower", "of", name, ..] => (Who::Follower(group(name)?), 4),
+        ["the", "leader", ..] => (Who::Leader(GroupId(1)), 2),
         ["a", "node", ..] => (Who::AnyNode, 2),
         ["a", "leader", ..] => (Who::AnyLeader, 2),
         ["a" | "the", "gateway", ..] => (Who::AnyGateway, 2),

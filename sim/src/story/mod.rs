@@ -54,9 +54,14 @@ impl Telling {
     pub(crate) fn place_of(&self, word: &str) -> usize {
         let named = word.split([' ', '(']).find_map(exchange);
         let of_call = named.and_then(|named| self.lines.iter().rposition(|line| exchange(&line.what) == Some(named)));
-        let of_story =
-            || SORTS.iter().flat_map(|sort| ids(word, sort)).find_map(|id| self.stories.get(id)?.last().copied());
+        let of_story = || SORTS.iter().flat_map(|sort| ids(word, sort)).find_map(|id| self.last_in_log(id));
         of_call.or_else(of_story).unwrap_or(self.lines.len().saturating_sub(1))
+    }
+
+    /// The last event of the log in a story; its last line if it has none.
+    fn last_in_log(&self, id: &str) -> Option<usize> {
+        let story = self.stories.get(id)?;
+        story.iter().rfind(|index| self.lines[**index].what.starts_with("event ")).or(story.last()).copied()
     }
 }
 

@@ -80,7 +80,7 @@ fn render(name: &str, context: Value) -> Result<String, minijinja::Error> {
     let product = vestibule_web::asset("style.css").map(|file| String::from_utf8_lossy(&file.bytes).into_owned());
     pages.add_global("style", Value::from_safe_string(product.unwrap_or_default() + STYLE));
     pages.add_filter("grouped", grouped);
-    TEMPLATES.iter().try_for_each(|(name, text)| pages.add_template(*name, *text))?;
+    TEMPLATES.iter().try_for_each(|(name, text)| pages.add_template(name, text))?;
     pages.get_template(name)?.render(context)
 }
 

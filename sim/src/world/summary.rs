@@ -6,6 +6,7 @@ use crate::history::{Answer, Ask, Happening};
 use crate::kind::Kind;
 use crate::moment::Moment;
 use crate::power::Edge;
+use crate::sentence::{Demand, Meaning, Sentence};
 use crate::visits::{self, Deed, Offence, Said, Visit};
 use crate::workload::Stage;
 use std::collections::BTreeMap;
@@ -83,6 +84,13 @@ impl World {
             let what = "nothing was refused for want of memory".to_owned();
             return Err(Violation { checker: "demands", what });
         }
+        if let Some(moment) = self.missing_moment() {
+            let expected = Sentence::open(Meaning::Demand(Demand::Came(moment)));
+            return Err(Violation {
+                checker: "scenario",
+                what: format!("`in the end: expect {expected}` is not so: it never came"),
+            });
+        }
         let unanswered = self.summary.unanswered_since(start);
         let met = self.options.demands.check(
             unanswered,
@@ -91,6 +99,10 @@ impl World {
             &self.plant.terms(),
         );
         met.map_err(|what| Violation { checker: "demands", what })
+    }
+
+    fn missing_moment(&self) -> Option<Moment> {
+        self.options.demands.moments.iter().copied().find(|moment| !self.summary.moments.contains_key(moment))
     }
 
     /// What was done too rarely for the run to prove anything.
@@ -104,7 +116,7 @@ impl World {
         if has_visitors && *deeds < VISITS_MIN {
             return Some(format!("{deeds} changes were made over HTTP, not {VISITS_MIN}"));
         }
-        if let Some(moment) = self.options.demands.moments.iter().find(|it| !self.summary.moments.contains_key(it)) {
+        if let Some(moment) = self.missing_moment() {
             return Some(format!("the moment {moment} never came"));
         }
         let too_few = |what: &str, counts: &BTreeMap<String, u64>, wanted: &[(&str, u64)]| {

@@ -38,8 +38,11 @@ fn buyers_with_a_name_do_what_they_are_told() {
          at 4 s: expect ann was never charged
          at 4 s: expect bob has no hold
          at 4 s: expect cem has no hold
+         at 4 s: ann holds 1 seat
          at 4 s: ann pays
-         at 4 s: bob pays
+         at 4 s: ann gives the seats back
+         at 5 s: expect ann has no hold
+         at 5 s: bob pays
          in the end: expect ann has tickets
          in the end: expect ann was charged once
          in the end: expect at least 2 seats are sold
@@ -48,7 +51,7 @@ fn buyers_with_a_name_do_what_they_are_told() {
     );
     let (has_passed, said, _) = sim(folder.path(), &["run", "--scenario", "it.txt"]);
     assert!(!has_passed && said.contains("GIVES UP: there is no order to pay"), "{said}");
-    assert_eq!(said.matches("TRUE").count(), 10, "{said}");
+    assert_eq!(said.matches("TRUE").count(), 11, "{said}");
     assert!(said.contains("FAILED violation: scenario: `in the end: expect bob has tickets` is not so"), "{said}");
 }
 
@@ -74,6 +77,18 @@ fn a_failure_tells_its_time_and_faults_and_shrinks_to_its_cause() {
     assert!(
         sim(folder.path(), &["run", "--scenario", "small.txt"]).1.contains("`at 1 s: expect node 2 runs` is not so")
     );
+}
+
+#[test]
+fn what_is_expected_behind_a_fault_that_waits_does_not_come_true_late() {
+    let folder = with_scenario(
+        "at 0 s: all nodes lose power for 2 s
+         at 0 s: the leader hangs for 100 ms
+         by 1 s: expect g1 has a leader",
+    );
+    let (has_passed, said, _) = sim(folder.path(), &["sweep", "--scenario", "it.txt", "--seeds", "1", "--first", "4"]);
+    assert!(!has_passed && said.contains("void: `by 1 s: expect g1 has a leader` cannot be judged"), "{said}");
+    assert!(said.contains("run --scenario it.txt --seed 4"), "{said}");
 }
 
 #[test]
