@@ -9,7 +9,7 @@ use crate::memory::SHORT_PERCENT;
 use crate::names::{gateway_name, host_name};
 use crate::options::mix::leads_past;
 use crate::plant::{Effect, Plant};
-use crate::power::{EDGES, End, Fuse};
+use crate::power::{EDGES, Edge, End, Fuse};
 use crate::sentence::{Sentence, Who};
 use crate::visits::Offence;
 use std::time::Duration;
@@ -156,7 +156,9 @@ impl Faults {
             Kind::SlowDisk => self.begin(span, Effect::SlowDisk(node, delay), plant),
             Kind::DiskFull => {
                 let capacity = machine.disk.used_bytes() + dice.within(0..=200_000);
-                let room = dice.percent(50).then(|| dice.within(0..=10));
+                // Only a store that was full is made anew.
+                let fills_store = dice.percent(50) || self.mix.edge == Some(Edge::StoreAnew);
+                let room = fills_store.then(|| dice.within(0..=10));
                 self.begin(span, Effect::Full(node, capacity, room), plant);
             }
             Kind::ShortOfMemory => {
