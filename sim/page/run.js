@@ -180,7 +180,7 @@ function draw() {
     let text = bar.text;
     const room = (next ? xOf(next.from) : width) - left - 8;
     while (text.length > 1 && pen.measureText(text).width > room) text = `${text.slice(0, -2)}…`;
-    pen.fillText(text, left + 4 * Number(left < NAMES), top + 6);
+    if (text.length > 8) pen.fillText(text, left + 4 * Number(left < NAMES), top + 6);
   });
   for (const index of [...lit, chosen].filter((index) => index >= 0)) {
     const [at, lane] = run.lines[index], bottom = lanes[lane].top + lanes[lane].height;
