@@ -9,6 +9,21 @@ use std::{borrow::Cow, fmt::Write, sync::LazyLock};
 #[folder = "assets"]
 struct Files;
 
+/// Pages ask for one style sheet. It is written in parts, which are in this folder.
+const SHEET: &str = "style.css";
+const SHEET_PARTS: &str = "css/";
+
+/// The style sheet and its `ETag`.
+static WHOLE_SHEET: LazyLock<(Vec<u8>, String)> = LazyLock::new(|| {
+    let mut parts: Vec<_> =
+        Files::iter().filter(|path| path.starts_with(SHEET_PARTS) && path.ends_with(".css")).collect();
+    parts.sort();
+    let parts: Vec<_> = parts.iter().filter_map(|path| Files::get(path)).map(|file| file.data).collect();
+    let bytes = parts.join(&b'\n');
+    let etag = format!("\"{}\"", hex(&Sha256::digest(&bytes)[..8]));
+    (bytes, etag)
+});
+
 /// A file that pages refer to.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Asset {
@@ -23,13 +38,18 @@ pub struct Asset {
 /// The file at a path such as `js/page.js`. Its address is `/assets/{hash}/{path}`: see [`assets_url`].
 pub fn asset(path: &str) -> Option<Asset> {
     let content_type = content_type(path)?;
+    if path == SHEET {
+        let (bytes, etag) = &*WHOLE_SHEET;
+        return Some(Asset { content_type, etag: etag.clone(), bytes: Cow::Borrowed(bytes) });
+    }
     let file = Files::get(path)?;
     Some(Asset { content_type, etag: format!("\"{}\"", hex(&file.metadata.sha256_hash()[..8])), bytes: file.data })
 }
 
 /// The paths of all files, in order.
 pub fn asset_paths() -> Vec<Cow<'static, str>> {
-    let mut paths: Vec<_> = Files::iter().filter(|path| content_type(path).is_some()).collect();
+    let files = Files::iter().filter(|path| content_type(path).is_some() && !path.starts_with(SHEET_PARTS));
+    let mut paths: Vec<_> = files.chain([SHEET.into()]).collect();
     paths.sort();
     paths
 }
@@ -39,9 +59,9 @@ pub fn assets_url() -> &'static str {
     static URL: LazyLock<String> = LazyLock::new(|| {
         let mut all = Sha256::new();
         for path in asset_paths() {
-            if let Some(file) = Files::get(&path) {
+            if let Some(file) = asset(&path) {
                 all.update(path.as_bytes());
-                all.update(file.metadata.sha256_hash());
+                all.update(file.etag);
             }
         }
         format!("/assets/{}", hex(&all.finalize()[..8]))

@@ -8,16 +8,19 @@ impl Language {
     /// All languages, the default first.
     pub const ALL: [Self; 3] = [Self::English, Self::German, Self::Arabic];
 
+    /// Those in which there are pages, the default first.
+    pub const OFFERED: [Self; 2] = [Self::English, Self::German];
+
     /// The language that was chosen (`?lang=`, then the cookie), or else the best one that the browser accepts
     /// (`Accept-Language`).
     pub fn choose(chosen: Option<&str>, accepted: Option<&str>) -> Self {
-        let all = Self::ALL.map(Self::id);
-        let wanted = match chosen.and_then(Self::from_code) {
+        let all = Self::OFFERED.map(Self::id);
+        let wanted = match chosen.and_then(Self::from_code).filter(|language| Self::OFFERED.contains(language)) {
             Some(language) => return language,
             None => parse_accepted_languages(accepted.unwrap_or_default()),
         };
         let best = negotiate_languages(&wanted, &all, Some(&all[0]), NegotiationStrategy::Lookup);
-        Self::ALL
+        Self::OFFERED
             .into_iter()
             .find(|language| best.first().is_some_and(|best| **best == language.id()))
             .unwrap_or_default()
@@ -68,7 +71,7 @@ mod tests {
     fn a_choice_wins_over_the_browser() {
         let choose = |chosen, accepted| Language::choose(chosen, accepted).code();
         assert_eq!(choose(Some("de"), Some("en")), "de");
-        assert_eq!(choose(Some("tlh"), Some("ar-EG,en;q=0.5")), "ar");
+        assert_eq!(choose(Some("ar"), Some("ar-EG,de;q=0.5")), "de");
         assert_eq!(choose(None, Some("fr-CH, fr;q=0.9, de-CH;q=0.7, *;q=0.5")), "de");
         assert_eq!(choose(None, Some("en-GB,de;q=0.9")), "en");
         assert_eq!(choose(None, Some("fi")), "en");

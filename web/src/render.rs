@@ -6,7 +6,7 @@ use crate::{
     Frame, Language, View, assets_url, codes, formats, phrases,
     texts::{TextError, Texts},
     times::{self, Local},
-    views::{Checkout, Details, HoldItem, Moment, PlacePage, PlanStep, Problem, Seats, Stand},
+    views::{Checkout, Details, HoldItem, Moment, PlanStep, Problem, Seats, Stand},
 };
 use fluent_bundle::FluentArgs;
 use minijinja::{
@@ -36,19 +36,13 @@ pub fn render(view: &View, frame: &Frame) -> Result<String, RenderError> {
 
 /// The same with more facts.
 pub fn render_with(view: &View, frame: &Frame, details: &Details) -> Result<String, RenderError> {
-    let language = language_of(view, frame);
-    let (_, pages) =
-        PAGES.iter().find(|(code, _)| *code == language).ok_or_else(|| RenderError("no such language".into()))?;
-    let template = pages.as_ref().map_err(Clone::clone)?.get_template(template(view)).map_err(RenderError::new)?;
+    let template = pages(language_of(view, frame))?.get_template(template(view)).map_err(RenderError::new)?;
     template.render(context(view, frame, details)).map_err(RenderError::new)
 }
 
-/// A text of the pages that has no variables, for files that use the same words. All of them are in English and German.
+/// A text of the pages that has no variables, for files that use the same words.
 pub fn word(id: &str, language: Language) -> Result<String, RenderError> {
-    let language = if language == Language::Arabic { Language::English } else { language };
-    let (_, pages) =
-        PAGES.iter().find(|(code, _)| *code == language).ok_or_else(|| RenderError("no such language".into()))?;
-    pages.as_ref().map_err(Clone::clone)?.render_str("{{ t(id) }}", context! { id }).map_err(RenderError::new)
+    pages(language)?.render_str("{{ t(id) }}", context! { id }).map_err(RenderError::new)
 }
 
 impl RenderError {
@@ -62,8 +56,8 @@ impl RenderError {
 struct Files;
 
 /// Templates are parsed once for each language, together with its texts.
-static PAGES: LazyLock<[(Language, Result<Environment<'static>, RenderError>); 3]> =
-    LazyLock::new(|| Language::ALL.map(|language| (language, environment(language))));
+static PAGES: LazyLock<[(Language, Result<Environment<'static>, RenderError>); 2]> =
+    LazyLock::new(|| Language::OFFERED.map(|language| (language, environment(language))));
 
 fn template(view: &View) -> &'static str {
     match view {
@@ -100,16 +94,14 @@ fn template(view: &View) -> &'static str {
     }
 }
 
-/// The pages of the line are in all languages, the others only in English and German. What programmers read is in English.
+/// What programmers read is in English.
 fn language_of(view: &View, frame: &Frame) -> Language {
-    if matches!(view, View::Api(_)) {
-        return Language::English;
-    }
-    if frame.language == Language::Arabic && !is_in_arabic(view) { Language::English } else { frame.language }
+    if matches!(view, View::Api(_)) { Language::English } else { frame.language }
 }
 
-fn is_in_arabic(view: &View) -> bool {
-    matches!(view, View::Line(_) | View::Place(PlacePage { order: None, .. }))
+fn pages(language: Language) -> Result<&'static Environment<'static>, RenderError> {
+    let (_, pages) = PAGES.iter().find(|(offered, _)| *offered == language).unwrap_or(&PAGES[0]);
+    pages.as_ref().map_err(Clone::clone)
 }
 
 /// The values for every template, and additional ones for some views.
@@ -133,7 +125,6 @@ fn context(view: &View, frame: &Frame, details: &Details) -> Value {
         path,
         here,
         renew,
-        in_arabic => is_in_arabic(view),
         again => (!frame.still).then_some(path),
         quantity => quantity(held),
         list => if let View::Seats(seats) = view { seats::context(seats, path) } else { Value::UNDEFINED },
@@ -220,9 +211,8 @@ fn with_code(text: &str) -> String {
 fn add_globals(pages: &mut Environment<'static>, texts: &Texts) {
     let language = texts.language;
     pages.add_global("language", language.code());
-    pages.add_global("rtl", language.is_rtl());
     pages.add_global("assets", Value::from_safe_string(assets_url().to_owned()));
-    let others = Language::ALL.into_iter().filter(|other| *other != language);
+    let others = Language::OFFERED.into_iter().filter(|other| *other != language);
     let others = others.map(|other| context! { code => other.code(), name => other.name() });
     pages.add_global("languages", others.collect::<Value>());
 }

@@ -6,7 +6,7 @@ use crate::{
     texts::{Texts, used},
     views::{ClusterRefusal, EventPage, Fact, OrderState, PlanStep, Randomness, Seats, SoldBy, Stand, Trouble, Undo},
 };
-use std::{collections::BTreeSet, io::Write, time::Instant};
+use std::{io::Write, time::Instant};
 
 fn page(sample: &Sample) -> String {
     crate::render_with(&sample.view, &sample.frame, &sample.details).expect("a page").replace("&#x2f;", "/")
@@ -51,27 +51,13 @@ fn every_text_is_used_and_every_language_has_it() {
 }
 
 #[test]
-fn the_line_is_arabic_as_a_whole() {
-    let _ = used::take();
-    let mut pages = 0;
-    for sample in samples::all(Language::Arabic) {
-        // Only the notices that concern the line are shown by it.
-        if sample.name.starts_with("queue-") || sample.name == "place" {
-            assert!(page(&sample).contains(r#"<html lang="ar" dir="rtl">"#));
-            pages += 1;
-        }
-    }
-    assert!(pages > 20);
-    let seen = used::take();
-    assert_eq!(seen.difference(&Texts::ids(Language::Arabic)).collect::<Vec<_>>(), Vec::<&String>::new());
-    let unknown: BTreeSet<_> =
-        Texts::ids(Language::Arabic).difference(&Texts::ids(Language::English)).cloned().collect();
-    assert_eq!(unknown, BTreeSet::new());
+fn a_language_without_texts_gives_english_pages() {
+    assert_eq!(waiting(Language::Arabic, samples::waiting()), waiting(Language::English, samples::waiting()));
 }
 
 #[test]
 fn pages_keep_to_the_content_policy() {
-    for language in Language::ALL {
+    for language in Language::OFFERED {
         for sample in samples::all(language) {
             let (name, page) = (&sample.name, page(&sample));
             assert!(!page.contains(" style=") && !page.contains("<style"), "{name} has a style of its own");
@@ -318,7 +304,7 @@ fn plan_with_texts(step: &mut PlanStep, text: &str) {
 #[test]
 fn texts_of_others_stay_text() {
     let mut seen = 0;
-    for language in Language::ALL {
+    for language in Language::OFFERED {
         for sample in samples::all(language) {
             let [plain, evil] = ["plain", EVIL].map(|text| {
                 let (view, details) =
@@ -361,11 +347,6 @@ fn counts_have_their_plural_forms() {
             format!("800 {people}")
         ]
     );
-    assert_eq!(ahead(Language::Arabic, 3), "3 أشخاص أمامك");
-    assert_eq!(ahead(Language::Arabic, 11), "11 شخصًا أمامك");
-    assert_eq!(ahead(Language::Arabic, 377), "377 شخصًا أمامك");
-    assert_eq!(ahead(Language::Arabic, 503), "503 أشخاص أمامك");
-    assert_eq!([100, 502].map(|count| ahead(Language::Arabic, count)), ["100 شخص أمامك", "502 شخص أمامك"]);
 }
 
 #[test]
@@ -417,7 +398,7 @@ fn a_big_house_is_listed_in_parts() {
 
 #[test]
 fn the_waiting_page_is_small_and_cheap() {
-    for language in Language::ALL {
+    for language in Language::OFFERED {
         let page = waiting(language, samples::waiting());
         let mut gzip = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::default());
         gzip.write_all(page.as_bytes()).expect("memory");

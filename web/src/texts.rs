@@ -38,23 +38,16 @@ impl Texts {
             Language::German => |value, _| grouped(value, '.'),
             Language::English | Language::Arabic => |value, _| grouped(value, ','),
         }));
-        bundle
-            .add_function("FORM", |count, _| form(count.first()))
-            .map_err(|error| TextError::new("FORM", &error.to_string()))?;
         let mut ids = Vec::new();
-        // Arabic has only the texts of the line. The others come from English.
-        let own = if language == Language::Arabic { &["en", "ar"][..] } else { &[language.code()] };
-        for code in own {
-            for path in Files::iter().filter(|path| path.starts_with(&format!("{code}/"))) {
-                let source = read(&path).ok_or_else(|| TextError::new(&path, "is no text"))?;
-                let resource = FluentResource::try_new(source)
-                    .map_err(|(_, errors)| TextError::new(&path, &format!("{errors:?}")))?;
-                ids.extend(resource.entries().filter_map(|entry| match entry {
-                    fluent_syntax::ast::Entry::Message(message) => Some(message.id.name.to_owned()),
-                    _ => None,
-                }));
-                bundle.add_resource_overriding(resource);
-            }
+        for path in Files::iter().filter(|path| path.starts_with(&format!("{}/", language.code()))) {
+            let source = read(&path).ok_or_else(|| TextError::new(&path, "is no text"))?;
+            let resource =
+                FluentResource::try_new(source).map_err(|(_, errors)| TextError::new(&path, &format!("{errors:?}")))?;
+            ids.extend(resource.entries().filter_map(|entry| match entry {
+                fluent_syntax::ast::Entry::Message(message) => Some(message.id.name.to_owned()),
+                _ => None,
+            }));
+            bundle.add_resource_overriding(resource);
         }
         let mut texts = Self { language, bundle, fixed: HashMap::new() };
         for id in ids {
@@ -109,7 +102,7 @@ impl Texts {
 
     /// A text from outside, escaped, and isolated so that it cannot change the direction of the sentence around it.
     fn isolated(&self, text: &str) -> String {
-        let turns = self.language.is_rtl() || text.chars().any(|c| matches!(c, '\u{590}'..='\u{8ff}' | '\u{200e}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{fb1d}'..='\u{fefc}' | '\u{10800}'..='\u{1efff}'));
+        let turns = text.chars().any(|c| matches!(c, '\u{590}'..='\u{8ff}' | '\u{200e}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{fb1d}'..='\u{fefc}' | '\u{10800}'..='\u{1efff}'));
         let mut escaped = String::with_capacity(text.len() + 8);
         let _ = if turns {
             write!(escaped, "\u{2068}{}\u{2069}", HtmlEscape(text))
@@ -130,17 +123,6 @@ fn read(path: &str) -> Option<String> {
     match Files::get(path)?.data {
         Cow::Borrowed(bytes) => std::str::from_utf8(bytes).ok().map(str::to_owned),
         Cow::Owned(bytes) => String::from_utf8(bytes).ok(),
-    }
-}
-
-/// In Arabic the plural form depends on the last two digits. `intl_pluralrules` 7.0.2 ignores that: 377 must have the
-/// form of 77. This returns a number up to 100 with the right form.
-fn form(count: Option<&FluentValue<'_>>) -> FluentValue<'static> {
-    let Some(FluentValue::Number(count)) = count else { return FluentValue::Error };
-    match count.value as u64 {
-        count @ 0..=100 => count.into(),
-        count if count % 100 > 2 => (count % 100).into(),
-        _ => 100.into(),
     }
 }
 

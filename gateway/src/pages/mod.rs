@@ -7,7 +7,7 @@
 //!
 //! `visit`: who sends the request. `form`: the fields of a form, `upload`: with a file. `scene`: what the pages of a showtime
 //! are made from; `line`, `seats`, `checkout`: those pages; `showtime`: chooses one for a visitor; `line_forms`, `hold_forms`,
-//! `orders`: what is sent from them. `draw`: how the line was drawn.
+//! `paying`: what is sent from them. `orders`: the page of an order. `draw`: how the line was drawn.
 //! `place`: a place opened on another device. `problem`: error pages. `organiser`: pages for the staff of a house.
 //! `cluster`: the page for operators. `api`: the JSON calls, for programmers.
 
@@ -24,6 +24,7 @@ mod line;
 mod line_forms;
 mod orders;
 mod organiser;
+mod paying;
 mod place;
 pub(crate) mod problem;
 mod scene;
@@ -57,11 +58,11 @@ table! {
     GET "/holds/{hold}/extend" Owner => hold_forms::back;
     POST "/holds/{hold}/release" Owner => hold_forms::release;
     GET "/holds/{hold}/release" Owner => hold_forms::back;
-    POST "/holds/{hold}/order" Owner => orders::order;
+    POST "/holds/{hold}/order" Owner => paying::order;
     GET "/holds/{hold}/order" Owner => hold_forms::back;
     GET "/orders/{order}" Owner => orders::show_order;
-    POST "/orders/{order}/pay" Owner => orders::pay;
-    POST "/orders/{order}/cancel" Owner => orders::cancel;
+    POST "/orders/{order}/pay" Owner => paying::pay;
+    POST "/orders/{order}/cancel" Owner => paying::cancel;
     GET "/tickets" Anybody => tickets::show_all;
     GET "/place/{token}" Anybody => place::show_place;
     POST "/place/{token}" Anybody => place::take;

@@ -15,7 +15,7 @@ use vestibule_web::{Language, asset, asset_paths, assets_url};
 fn main() -> Result<(), Box<dyn Error>> {
     let folder = PathBuf::from(env::args().nth(1).unwrap_or_else(|| "target/gallery".to_owned()));
     let mut index = String::from("<!doctype html><meta charset=utf-8><title>Gallery</title><h1>Gallery</h1>");
-    for language in Language::ALL {
+    for language in Language::OFFERED {
         let code = language.code();
         fs::create_dir_all(folder.join(code))?;
         write!(index, "<h2>{}</h2><ul>", language.name())?;

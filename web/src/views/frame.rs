@@ -50,7 +50,7 @@ pub enum Language {
     /// German.
     #[serde(rename = "de")]
     German,
-    /// Arabic: only the pages of the line. The others are shown in English.
+    /// Arabic. It has no texts, so it is never chosen, and its pages are in English.
     #[serde(rename = "ar")]
     Arabic,
 }

@@ -30,9 +30,7 @@ pub use cluster::{
     NodeState, Trouble,
 };
 pub use course::{Course, LetIn};
-pub use details::{
-    AreaPlaces, BookLine, Books, Details, DrawDetails, LineDetails, Lots, MovedDraw, SeatQuestion, SeatsUndo,
-};
+pub use details::*;
 pub use draw::{DrawPage, DrawState, Entrants, MyNumber, Randomness};
 pub use frame::{Fault, Frame, Language, Notice};
 pub use house::{Console, Evening, Evenings, Figures, LineFigures, LineOrder, SaleState, SignIn, Undo};

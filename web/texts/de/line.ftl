@@ -145,3 +145,22 @@ place-head = Ihre Wartenummer
 place-text = Öffnen Sie sie hier, und beide Geräte zeigen dasselbe. Auf dem anderen geht nichts verloren.
 place-button = Hier öffnen
 place-ends = Der Link gilt bis: { $when }.
+
+## How a form went
+
+notice-left = Sie haben Ihre Wartenummer abgegeben.
+notice-not_called_yet = { $ahead ->
+    [one] Sie sind noch nicht an der Reihe: { $ahead } Mensch ist vor Ihnen.
+   *[other] Sie sind noch nicht an der Reihe: { $ahead } Menschen sind vor Ihnen.
+}
+notice-not_called_yet-next = Ihre Wartenummer bleibt Ihnen.
+notice-not_admitted = Ihre Zeit im Saalplan ist um.
+notice-not_admitted-next = Es wurde nichts abgebucht. Sie können sich neu anstellen.
+notice-line_full = Die Warteschlange ist voll.
+notice-line_full-next = Bitte versuchen Sie es in ein paar Minuten noch einmal.
+notice-awaits_randomness = Die Warteschlange wartet auf die öffentliche Zufallszahl für ihre Auslosung.
+notice-awaits_randomness-next = Sie öffnet sich von selbst, sobald die Zahl da ist.
+notice-draw_announced = Die Verlosung ist für einen späteren Zeitpunkt angekündigt.
+notice-draw_announced-next = Wer sich darauf verlässt, käme zu spät. Um früher zu verlosen, ändern Sie, wann der Verkauf öffnet: Dann sehen alle, dass es verlegt wurde.
+wait-minutes = { $from } bis { $to } Minuten
+wait-hours = { $from } bis { $to } Stunden

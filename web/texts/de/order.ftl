@@ -1,51 +1,6 @@
-## Die Kasse
-
-seats-kept-for = Plätze reserviert für
-pay-who = Wer kauft?
-pay-name = Ihr Name
-pay-email = Ihre E-Mail-Adresse
-pay-email-hint = Sie wird bei Ihrer Bestellung vermerkt. Wir schicken keine E-Mail: Ihre Karten stehen hier und unter „Meine Karten“ auf diesem Gerät.
-pay-how = Wie möchten Sie bezahlen?
-pay-sandbox = Das ist nur ein Test: Es wird nichts abgebucht.
-card-pays = Testkarte, die bezahlt
-card-declines = Testkarte, die die Bank ablehnt
-card-missing = Bitte wählen Sie eine Kreditkarte
-card-wrong = Diese Kreditkarte kennen wir nicht. Bitte wählen Sie eine andere.
-name-missing = Bitte schreiben Sie Ihren Namen. Er steht auf Ihren Karten.
-name-missing-short = Ihr Name fehlt
-name-wrong = In diesem Namen ist ein Zeichen, das man nicht lesen kann. Bitte schreiben Sie ihn noch einmal.
-name-wrong-short = Der Name stimmt nicht
-name-too_long = Dieser Name ist zu lang.
-name-too_long-short = Der Name ist zu lang
-email-missing = Bitte schreiben Sie Ihre E-Mail-Adresse. Sie wird bei Ihrer Bestellung vermerkt.
-email-missing-short = Ihre E-Mail-Adresse fehlt
-email-no_at = In dieser Adresse fehlt das @.
-email-no_at-short = In der E-Mail-Adresse fehlt das @
-email-wrong = Diese Adresse kann nicht stimmen. Bitte sehen Sie noch einmal hin.
-email-wrong-short = Die E-Mail-Adresse stimmt nicht
-email-too_long = Diese Adresse ist zu lang.
-email-too_long-short = Die E-Mail-Adresse ist zu lang
-pay-wrong = { $count ->
-    [one] Bitte sehen Sie eine Stelle noch einmal an. Es wurde nichts abgebucht, und Ihre Plätze bleiben reserviert.
-   *[other] Bitte sehen Sie { $count } Stellen noch einmal an. Es wurde nichts abgebucht, und Ihre Plätze bleiben reserviert.
-}
-pay-wrong-title = Bitte noch einmal ansehen
-pay-amount = { $amount } bezahlen
-pay-free = Karten holen
-back-to-seats = Zurück zu den Plätzen
-pay-what = Was Sie bezahlen
-all-fees = Alle Gebühren sind enthalten.
-
 ## Eine Bestellung
 
 order = Bestellung
-order-to_pay-title = Bestellung bezahlen
-order-to_pay-head = Noch { $amount } zu bezahlen
-order-to_pay-left = Ihre Plätze bleiben reserviert für { $time }
-order-cancel = Bestellung stornieren
-order-cancel-lost = Ihre Plätze gehen zurück in den Verkauf. Sie bekommen sie nicht wieder.
-order-cancel-button = Stornieren
-tickets-to = Bestellt von { $email }
 order-paid-title = Ihre Karten
 order-paid-head = Bis { $day }
 order-can = Was Sie tun können

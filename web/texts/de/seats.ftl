@@ -105,3 +105,35 @@ map-is-companion = neben einem Rollstuhlplatz
 map-take = Diesen Platz nehmen
 map-give-back = Zurückgeben
 map-stage = Bühne
+
+## How a form went
+
+notice-released = Ihre Plätze sind wieder frei. Es wurde nichts abgebucht.
+notice-seats_taken = { $count ->
+    [0] Jemand war schneller.
+   *[other] Jemand war schneller: { $seats }
+}
+notice-seats_taken-next = Es wurde nichts abgebucht. Bitte wählen Sie andere Plätze.
+notice-no_seats_fit = So viele Plätze nebeneinander sind dort nicht mehr frei.
+notice-no_seats_fit-next = Versuchen Sie es mit weniger Plätzen, einem anderen Bereich oder einem anderen Preis.
+notice-leaves_orphan = Mit dieser Wahl bliebe ein einzelner Platz übrig.
+notice-leaves_orphan-next = Nehmen Sie ihn dazu, oder rücken Sie einen Platz weiter.
+notice-too_many_seats = Sie können bis zu { $max } Plätze auf einmal nehmen.
+notice-too_many_seats-next = Es hat sich nichts geändert. Bitte wählen Sie weniger.
+notice-buyer_limit = Jeder kann bis zu { $max } Plätze haben, und Sie haben { $taken }.
+notice-buyer_limit-next = Es hat sich nichts geändert. Bitte wählen Sie weniger.
+notice-area_full = { $available ->
+    [0] Dort ist kein Platz mehr frei.
+    [one] Dort ist nur noch { $available } Platz frei.
+   *[other] Dort sind nur noch { $available } Plätze frei.
+}
+notice-area_full-next = Es hat sich nichts geändert. Bitte wählen Sie weniger Plätze oder einen anderen Bereich.
+notice-nothing_chosen = Es war nichts ausgewählt.
+notice-nothing_chosen-next = Wählen Sie aus, was Sie meinen, und drücken Sie den Knopf noch einmal.
+notice-need_not_stated = Sie haben einen Platz für Menschen im Rollstuhl oder ihre Begleitung gewählt.
+notice-need_not_stated-next = Wenn das auf Sie zutrifft, kreuzen Sie bitte das Feld über der Liste an, und wählen Sie noch einmal. Sonst nehmen Sie bitte einen anderen Platz.
+notice-no_such_code = Dieser Code öffnet hier keine Plätze.
+notice-no_such_code-next = Bitte vergleichen Sie ihn mit dem, den Sie bekommen haben. Vielleicht ist er auch abgelaufen.
+notice-staying = Sie haben jetzt mehr Zeit zum Aussuchen.
+notice-no_more_choosing = Mehr Zeit zum Aussuchen gibt es nicht.
+notice-no_more_choosing-next = Bitte suchen Sie Ihre Plätze aus, bevor die Zeit um ist.

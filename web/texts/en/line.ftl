@@ -145,3 +145,22 @@ place-head = Your place in the line
 place-text = Open it here, and both devices show the same place. Nothing is lost on the other one.
 place-button = Open my place here
 place-ends = The link works until { $when }.
+
+## How a form went
+
+notice-left = You have given up your place.
+notice-not_called_yet = { $ahead ->
+    [one] It is not your turn yet: { $ahead } person is ahead of you.
+   *[other] It is not your turn yet: { $ahead } people are ahead of you.
+}
+notice-not_called_yet-next = Your place is kept.
+notice-not_admitted = Your time inside is over.
+notice-not_admitted-next = Nothing was charged. You can join the line again.
+notice-line_full = The line is full.
+notice-line_full-next = Please try again in a few minutes.
+notice-awaits_randomness = The line waits for the public random number of its draw.
+notice-awaits_randomness-next = It opens by itself as soon as that is there.
+notice-draw_announced = The draw was announced for a later time.
+notice-draw_announced-next = Who trusts that time would come too late. To draw earlier, change when the sale opens: everybody then sees that it was moved.
+wait-minutes = { $from } to { $to } minutes
+wait-hours = { $from } to { $to } hours

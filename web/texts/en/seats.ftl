@@ -105,3 +105,35 @@ map-is-companion = beside a wheelchair place
 map-take = Take this seat
 map-give-back = Give it back
 map-stage = Stage
+
+## How a form went
+
+notice-released = Your seats are given back. Nothing was charged.
+notice-seats_taken = { $count ->
+    [0] Somebody else was faster.
+   *[other] Somebody else was faster: { $seats }
+}
+notice-seats_taken-next = Nothing was charged. Please choose other seats.
+notice-no_seats_fit = There are no such seats together any more.
+notice-no_seats_fit-next = Try fewer seats, another part of the house or another price.
+notice-leaves_orphan = This choice would leave one seat alone.
+notice-leaves_orphan-next = Take that seat as well, or move one further.
+notice-too_many_seats = You can take up to { $max } seats at once.
+notice-too_many_seats-next = Nothing was changed. Please choose fewer.
+notice-buyer_limit = Each person can have up to { $max } seats, and you have { $taken }.
+notice-buyer_limit-next = Nothing was changed. Please choose fewer.
+notice-area_full = { $available ->
+    [0] All places there are taken.
+    [one] Only { $available } place is left there.
+   *[other] Only { $available } places are left there.
+}
+notice-area_full-next = Nothing was changed. Please choose fewer, or another part of the house.
+notice-nothing_chosen = Nothing was chosen.
+notice-nothing_chosen-next = Say what you mean, and press the button again.
+notice-need_not_stated = You have chosen a place for people who use a wheelchair, or for whoever comes with them.
+notice-need_not_stated-next = If that is you, please tick the box above the list and choose again. Otherwise, please take another seat.
+notice-no_such_code = This code opens no seats here.
+notice-no_such_code-next = Please compare it with the one you were given. Its time may also be over.
+notice-staying = You have more time to choose now.
+notice-no_more_choosing = You cannot get more time to choose.
+notice-no_more_choosing-next = Please choose your seats before the time is over.

@@ -1,0 +1,98 @@
+//! The forms that order, pay and cancel.
+
+use super::checkout::mark;
+use super::form::Form;
+use super::orders::{order_again, order_path, unknown};
+use super::showtime::{Refused, again};
+use super::visit::{Confirmation, Visit, is_passing, patiently};
+use crate::ground::idempotency::IdempotencyKey;
+use crate::http::extract::{Id, Query};
+use crate::http::problem::Problem;
+use axum::response::Response;
+use http::StatusCode;
+use vestibule_api::Code;
+use vestibule_engine::{HoldId, OrderId, OrderState as State};
+
+/// `POST /holds/{hold}/order`: makes an order from a hold, and pays for it.
+///
+/// The keys of both steps are derived from the form's. So a double click is one order and one charge, and a form that
+/// is sent again after a crash continues where it stopped.
+pub(super) async fn order(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Result<Response, Problem> {
+    let (desk, caller) = (visit.desk.clone(), visit.known()?);
+    let (place, pay) = (form.key.step("order"), form.key.step("pay"));
+    // Another tab may have changed the seats since the buyer saw them.
+    let has_changed = form.has("seen")
+        && patiently(|| desk.see_hold(caller, id)).await.is_ok_and(|here| mark(&here.hold) != form.text("seen"));
+    let placed = match card_of(&form) {
+        _ if has_changed => Err(Problem::new(Code::HoldChanged, "the hold has other seats now")),
+        Ok(_) => {
+            patiently(|| desk.place_order(caller, id, (form.text("email"), Some(form.text("name"))), &place)).await
+        }
+        Err(problem) => Err(problem),
+    };
+    let problem = match placed {
+        // It cost nothing, so it is paid.
+        Ok(done) if done.value.order.state == State::Completed => {
+            return visit.go_on(&order_path(done.value.order.order), Some((id.group(), done.index)), None);
+        }
+        Ok(done) => return charge(visit, done.value.order.order, &form, &pay).await,
+        Err(problem) => problem,
+    };
+    // The hold was ordered already, perhaps with another address in another tab. The order's own page shows it, and
+    // takes the payment if it is due.
+    if matches!(problem.status(), StatusCode::GONE | StatusCode::CONFLICT)
+        && let Some(order) = patiently(|| desk.order_of_hold(caller, id)).await?
+    {
+        return visit.go_on(&order_path(order), None, None);
+    }
+    let showtime = visit.showtime_of(id).await?;
+    again(showtime, visit, &Query::of("pay", "1"), Refused { problem, form: &form }).await
+}
+
+/// `POST /orders/{order}/pay`
+pub(super) async fn pay(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result<Response, Problem> {
+    let key = form.key.step("pay");
+    if visit.unsure_of(id).is_some() {
+        // The outcome of a payment is not known yet: a second one could charge twice.
+        return visit.go_on(&order_path(id), None, None);
+    }
+    charge(visit, id, &form, &key).await
+}
+
+/// `POST /orders/{order}/cancel`
+pub(super) async fn cancel(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result<Response, Problem> {
+    let (desk, caller) = (visit.desk.clone(), visit.known()?);
+    match patiently(|| desk.cancel_order(caller, id, &form.key)).await {
+        Ok(done) => {
+            let change = Some((id.group(), done.index));
+            visit.go_on(&order_path(id), change, Some(Confirmation::Canceled))
+        }
+        Err(problem) => order_again(visit, id, problem, &form).await,
+    }
+}
+
+/// Charges the card from the form, and shows the outcome.
+async fn charge(mut visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {
+    let (desk, caller) = (visit.desk.clone(), visit.known()?);
+    let charged = match card_of(form) {
+        Ok(card) => patiently(|| desk.pay(caller, id, card, key)).await,
+        Err(problem) => Err(problem),
+    };
+    match charged {
+        Ok(done) => visit.go_on(&order_path(id), Some((id.group(), done.index)), None),
+        Err(problem) if is_passing(&problem) => {
+            // The payment must be reconciled even if this browser never comes back.
+            desk.retry_payment(caller, id, form.text("card").to_owned(), key.clone());
+            visit.be_unsure_of(id, desk.payment_under(id, key)?)?;
+            unknown(visit, id, StatusCode::SERVICE_UNAVAILABLE).await
+        }
+        Err(problem) => order_again(visit, id, problem, form).await,
+    }
+}
+
+/// The card of a form.
+fn card_of(form: &Form) -> Result<&str, Problem> {
+    let card = form.text("card");
+    let missing = || Problem::new(Code::UnknownCard, "no card was chosen").with("field", "card");
+    if card.is_empty() { Err(missing()) } else { Ok(card) }
+}
