@@ -38,6 +38,12 @@ pub(crate) struct Bounds {
     pub(crate) offers_per_step: usize,
     /// The most waitlist entries that one step ends once the line is closed, so that no step takes long.
     pub(crate) ended_per_step: usize,
+    /// How many orders one step pays back once their showtime is called off, so that no step takes long.
+    pub(crate) repaid_per_step: u64,
+    /// The most bytes of pictures that one organisation has in a group.
+    pub(crate) house_pictures_len_max: usize,
+    /// The most bytes of all pictures of a group.
+    pub(crate) pictures_len_max: usize,
     /// How many orders are searched for one page of the box office: some milliseconds of work.
     pub(crate) orders_looked_max: usize,
     /// What a query does in one look at the state, in the units of [`cost`](crate::look::cost): about half a
@@ -81,6 +87,9 @@ impl Bounds {
         waitlist_len_max: 1_000_000,
         offers_per_step: 64,
         ended_per_step: 1_024,
+        repaid_per_step: 64,
+        house_pictures_len_max: 16 << 20,
+        pictures_len_max: 128 << 20,
         orders_looked_max: 50_000,
         look_cost_max: 4_096,
         organisations_max: 100_000,
@@ -110,6 +119,9 @@ impl Bounds {
         waitlist_len_max: 500,
         offers_per_step: 3,
         ended_per_step: 3,
+        repaid_per_step: 2,
+        house_pictures_len_max: 4 << 10,
+        pictures_len_max: 7 << 10,
         orders_looked_max: 5,
         look_cost_max: 7,
         organisations_max: 6,

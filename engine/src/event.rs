@@ -510,6 +510,23 @@ pub enum Event {
         /// Its places now.
         size: crate::AreaSize,
     },
+    /// `showtimes.canceled`: it does not take place. Its orders are paid back in the events that follow.
+    ShowtimeCanceled {
+        /// Why.
+        reason: String,
+    },
+    /// `showtimes.prices.changed`: new holds have other prices.
+    PricesChanged {
+        /// One for each category.
+        prices: Vec<Money>,
+    },
+    /// `showtimes.moved`: it has another start.
+    ShowtimeMoved {
+        /// Which.
+        showtime: ShowtimeId,
+        /// Of which event.
+        event: EventId,
+    },
 }
 
 impl Event {
@@ -580,6 +597,9 @@ impl Event {
             Self::QueueScheduled => "queue.scheduled",
             Self::CallsUndone { .. } => "queue.calls.undone",
             Self::AreaSized { .. } => "inventory.area.sized",
+            Self::ShowtimeCanceled { .. } => "showtimes.canceled",
+            Self::PricesChanged { .. } => "showtimes.prices.changed",
+            Self::ShowtimeMoved { .. } => "showtimes.moved",
         }
     }
 }

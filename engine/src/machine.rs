@@ -103,7 +103,7 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
 /// What a command adds to a state for good.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Growth {
-    /// A venue, an event, a draft or a showtime.
+    /// A venue, an event, a draft, a showtime or a picture.
     Catalogue,
     /// A place in line.
     Line,

@@ -1,12 +1,14 @@
 //! The queries of the state machines and their answers. New variants go at the end of each list.
 
+mod amended;
 mod directory;
 mod views;
 
 use crate::{
-    Calls, CategoryId, HoldId, Money, OfferId, OrderId, OrderState, OrganisationId, RefundPart, Refusal, RequestId,
-    SeatId, SeatMap, Sequence, ShowtimeId, TicketNumber, Timestamp, UserId,
+    Calls, CategoryId, EventId, HoldId, Money, OfferId, OrderId, OrderState, OrganisationId, Picture, RefundPart,
+    Refusal, RequestId, SeatId, SeatMap, Sequence, ShowtimeId, TicketNumber, Timestamp, UserId,
 };
+pub use amended::*;
 pub use directory::*;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -139,6 +141,21 @@ pub enum ShardQuery {
     SoldByChannel(ShowtimeId),
     /// Whether a request would get a reply that it has had before: [`ShardAnswer::Remembers`].
     Remembers(RequestId),
+    /// The prices of a showtime over time, and whether it takes place: [`ShardAnswer::Particulars`].
+    Particulars(ShowtimeId),
+    /// How far the buyers of a showtime have got their money back: [`ShardAnswer::Repayment`].
+    Repayment(ShowtimeId),
+    /// The same as [`Sales`](Self::Sales), with what the places have cost: [`ShardAnswer::Takings`].
+    Takings {
+        /// Of which showtime.
+        showtime: ShowtimeId,
+        /// When each day begins, in order.
+        days: Vec<Timestamp>,
+    },
+    /// The generation of the link to an order: [`ShardAnswer::Link`].
+    Link(OrderId),
+    /// The picture of an event: [`ShardAnswer::Picture`].
+    Picture(OrganisationId, EventId),
 }
 
 /// Which orders are wanted. All conditions must hold.
@@ -241,6 +258,16 @@ pub enum ShardAnswer {
     AreaSizes(Vec<AreaSize>),
     /// To [`ShardQuery::Remembers`].
     Remembers(bool),
+    /// To [`ShardQuery::Particulars`].
+    Particulars(Option<Box<Particulars>>),
+    /// To [`ShardQuery::Repayment`].
+    Repayment(Option<Box<Repayment>>),
+    /// To [`ShardQuery::Takings`]: the sales, and the worth of each line of what is sold.
+    Takings(Option<(SalesView, Vec<Money>)>),
+    /// To [`ShardQuery::Link`].
+    Link(Option<u8>),
+    /// To [`ShardQuery::Picture`].
+    Picture(Option<Arc<Picture>>),
 }
 
 /// The sales of a showtime, by the day of the order.

@@ -248,6 +248,10 @@ pub enum Refusal {
     /// The venue has another show at that time, which the command does not name.
     #[error("the venue has another show at that time")]
     VenueTaken,
+
+    /// The showtime was called off.
+    #[error("the show is cancelled")]
+    ShowtimeCanceled,
 }
 
 impl Refusal {
@@ -291,6 +295,7 @@ impl Refusal {
             Self::NoGroups => 3020,
             Self::InUse => 3030,
             Self::TooFewNodes { .. } => 3035,
+            Self::ShowtimeCanceled => 3037,
             Self::SaleRejects => 3040,
             Self::NoLine => 3050,
             Self::NoWaitlist => 3060,

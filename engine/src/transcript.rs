@@ -98,7 +98,8 @@ fn after(refusal: &Refusal) -> Option<Refusal> {
         Refusal::SessionTotalReached => Some(Refusal::AddressLimit { max: MARK, taken: MARK }),
         Refusal::AddressLimit { .. } => Some(Refusal::DrawAnnounced { opens_at: Timestamp(MARK.into()) }),
         Refusal::DrawAnnounced { .. } => Some(Refusal::VenueTaken),
-        Refusal::VenueTaken => None,
+        Refusal::VenueTaken => Some(Refusal::ShowtimeCanceled),
+        Refusal::ShowtimeCanceled => None,
     }
 }
 

@@ -1,9 +1,9 @@
 //! The commands of the directory.
 
 use crate::{
-    AcknowledgeEvents, DropDraft, EventId, GroupId, Growth, Money, Needs, NodeNumber, NodeState, OrganisationId,
-    PublishDraft, PutDraft, RaiseLevel, RegisterSink, RemoveSink, Role, Sale, ScheduleAccessible, ScheduleOverlapping,
-    SeatMap, SetLimits, ShowtimeId, Timestamp, UserId, VenueId,
+    AcknowledgeEvents, ChangeProfile, DropDraft, EventId, GroupId, Growth, Money, MoveShowtime, Needs, NodeNumber,
+    NodeState, OrganisationId, PublishDraft, PutDraft, RaiseLevel, RegisterSink, RemoveSink, Role, Sale,
+    ScheduleAccessible, ScheduleOverlapping, SeatMap, SetLimits, ShowtimeId, Timestamp, UserId, VenueId,
 };
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -83,6 +83,10 @@ pub enum DirectoryCommand {
     ScheduleAccessible(ScheduleAccessible),
     /// See [`ScheduleOverlapping`].
     ScheduleOverlapping(ScheduleOverlapping),
+    /// See [`MoveShowtime`].
+    MoveShowtime(MoveShowtime),
+    /// See [`ChangeProfile`].
+    ChangeProfile(ChangeProfile),
 }
 
 impl DirectoryCommand {
@@ -124,7 +128,9 @@ impl DirectoryCommand {
             | Self::PublishDraft(_)
             | Self::DropDraft(_)
             | Self::ScheduleAccessible(_)
-            | Self::ScheduleOverlapping(_) => false,
+            | Self::ScheduleOverlapping(_)
+            | Self::MoveShowtime(_)
+            | Self::ChangeProfile(_) => false,
         }
     }
 
@@ -161,7 +167,7 @@ impl DirectoryCommand {
             | Self::PublishDraft(_)
             | Self::DropDraft(_)
             | Self::ScheduleAccessible(_) => Needs::level(2),
-            Self::ScheduleOverlapping(_) => Needs::level(3),
+            Self::ScheduleOverlapping(_) | Self::MoveShowtime(_) | Self::ChangeProfile(_) => Needs::level(3),
             _ => Needs::level(1),
         }
     }

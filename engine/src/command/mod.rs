@@ -3,11 +3,13 @@
 //! A command carries the caller and the request, and nothing that the engine can find out itself. So a client that
 //! repeats a request repeats the command. New ids are assigned when a command is applied.
 
+mod amend;
 mod directory;
 mod draft;
 mod group;
 mod shard;
 
+pub use amend::*;
 pub use directory::*;
 pub use draft::*;
 pub use group::*;

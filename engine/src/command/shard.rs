@@ -1,8 +1,9 @@
 //! The commands of a shard.
 
 use crate::{
-    AcknowledgeEvents, AreaId, Growth, HoldId, Money, Needs, OfferId, OrderId, OrganisationId, PaymentId, RaiseLevel,
-    RegisterSink, RemoveSink, Sale, SalePatch, SeatId, SeatMap, SetLimits, ShowtimeId, TicketNumber, UserId,
+    AcknowledgeEvents, AreaId, CancelShowtime, Growth, HoldId, Money, Needs, OfferId, OrderId, OrganisationId,
+    PaymentId, PutPicture, RaiseLevel, RegisterSink, RemoveSink, RenewLink, Sale, SalePatch, SeatId, SeatMap,
+    SetLimits, SetPrices, ShowtimeId, TicketNumber, UserId,
 };
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -97,6 +98,14 @@ pub enum ShardCommand {
     CountAddresses(CountAddresses),
     /// See [`SizeArea`].
     SizeArea(SizeArea),
+    /// See [`CancelShowtime`].
+    CancelShowtime(CancelShowtime),
+    /// See [`SetPrices`].
+    SetPrices(SetPrices),
+    /// See [`RenewLink`].
+    RenewLink(RenewLink),
+    /// See [`PutPicture`].
+    PutPicture(PutPicture),
 }
 
 impl ShardCommand {
@@ -144,13 +153,21 @@ impl ShardCommand {
             | Self::BlockFreeSeats(_)
             | Self::ExtendSession(_)
             | Self::CountAddresses(_)
-            | Self::SizeArea(_) => false,
+            | Self::SizeArea(_)
+            | Self::CancelShowtime(_)
+            | Self::SetPrices(_)
+            | Self::RenewLink(_)
+            | Self::PutPicture(_) => false,
         }
     }
 
-    /// What it adds for good, if it is new: a place in line.
+    /// What it adds for good, if it is new: a place in line, or a picture.
     pub fn growth(&self) -> Option<Growth> {
-        matches!(self, Self::JoinQueue(_)).then_some(Growth::Line)
+        match self {
+            Self::JoinQueue(_) => Some(Growth::Line),
+            Self::PutPicture(PutPicture { picture: Some(_), .. }) => Some(Growth::Catalogue),
+            _ => None,
+        }
     }
 
     /// The level that the command needs.
@@ -171,7 +188,11 @@ impl ShardCommand {
             | Self::BlockFreeSeats(_)
             | Self::ExtendSession(_)
             | Self::CountAddresses(_)
-            | Self::SizeArea(_) => Needs::level(3),
+            | Self::SizeArea(_)
+            | Self::CancelShowtime(_)
+            | Self::SetPrices(_)
+            | Self::RenewLink(_)
+            | Self::PutPicture(_) => Needs::level(3),
             _ => Needs::level(1),
         }
     }

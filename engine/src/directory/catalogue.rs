@@ -52,7 +52,8 @@ impl Directory {
             let (Event::EventCreated { event }
             | Event::EventUpdated { event }
             | Event::EventDeleted { event }
-            | Event::ShowtimeScheduled { event, .. }) = record.event
+            | Event::ShowtimeScheduled { event, .. }
+            | Event::ShowtimeMoved { event, .. }) = record.event
             else {
                 continue;
             };

@@ -3,7 +3,9 @@
 use super::rows::Dirty;
 use super::{Directory, check_room, check_version};
 use crate::group_state::{Events, check_typed};
-use crate::{CreateEvent, DeleteEvent, Event, EventDetails, EventEntry, EventId, Outcome, Refusal, UpdateEvent};
+use crate::{
+    CreateEvent, DeleteEvent, Event, EventDetails, EventEntry, EventId, Outcome, ProfileOf, Refusal, UpdateEvent,
+};
 
 pub(super) fn check_details(rules: crate::Rules, details: &EventDetails) -> Result<(), Refusal> {
     check_typed(rules, "title", &details.title, 1, 300)?;
@@ -72,6 +74,9 @@ impl Directory {
         }
 
         self.remove_event(ask.event);
+        if self.profiles.remove(&ProfileOf::Event(ask.event)).is_some() {
+            self.dirty.insert(Dirty::Profile(ProfileOf::Event(ask.event)));
+        }
         events.push_group(Event::EventDeleted { event: ask.event });
         Ok(Outcome::Done)
     }

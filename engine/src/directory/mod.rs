@@ -1,10 +1,11 @@
 //! The state machine of group 0: organisations, venues, events, and which group holds which showtime.
 //!
 //! One file per kind of thing: [`organisation`], [`venue`], [`event`], [`draft`], [`showtime`], [`overlap`] (several at
-//! one time), [`accessible`], [`user`], [`sign_in`], [`node`] (nodes and placement), [`cluster`] (groups and token
+//! one time), [`accessible`], [`amend`] (moves and profiles), [`user`], [`sign_in`], [`node`] (nodes and placement), [`cluster`] (groups and token
 //! keys), [`refound`] (after a restore). What queries look up without a search is in [`index`].
 
 mod accessible;
+mod amend;
 mod catalogue;
 mod cluster;
 mod draft;
@@ -31,10 +32,10 @@ use crate::group_state::{Events, GroupState, Recalled};
 use crate::row::{RowWriter, digest_rows};
 use crate::{
     DirectoryAnswer, DirectoryCommand, DirectoryQuery, DirtyRows, DraftRecord, Envelope, EventEntry, EventId,
-    EventRecord, EventText, GroupId, Growth, Level, Loader, Look, Needs, NodeNumber, NodeRecord, OrganisationId,
-    OrganisationRecord, Outcome, PassKey, PlacementRecord, Planned, PutDraft, Refusal, Reply, Row, ScheduleShowtime,
-    SeatMap, Sequence, ShowtimeId, ShowtimeRecord, StateMachine, Timestamp, TokenKey, UserId, UserRecord, VenueId,
-    VenueRecord, codec,
+    EventRecord, EventText, GroupId, Growth, Level, Loader, Look, Move, Needs, NodeNumber, NodeRecord, OrganisationId,
+    OrganisationRecord, Outcome, PassKey, PlacementRecord, Planned, Profile, ProfileOf, PutDraft, Refusal, Reply, Row,
+    ScheduleShowtime, SeatMap, Sequence, ShowtimeId, ShowtimeRecord, StateMachine, Timestamp, TokenKey, UserId,
+    UserRecord, VenueId, VenueRecord, codec,
 };
 use index::Index;
 use overlap::Named;
@@ -80,6 +81,10 @@ pub struct Directory {
     successors: BTreeMap<ShowtimeId, ShowtimeId>,
     /// The same, the new one first. Derived.
     replaced: BTreeSet<(ShowtimeId, ShowtimeId)>,
+    /// The last move of each showtime that has moved.
+    moves: BTreeMap<ShowtimeId, Move>,
+    /// Those that are not empty.
+    profiles: BTreeMap<ProfileOf, Profile>,
     /// Derived.
     index: Index,
     /// The texts of the events that were searched. Derived.
@@ -165,6 +170,8 @@ impl Directory {
             originals: BTreeMap::new(),
             successors: BTreeMap::new(),
             replaced: BTreeSet::new(),
+            moves: BTreeMap::new(),
+            profiles: BTreeMap::new(),
             index: Index::default(),
             texts: BTreeMap::new(),
             dirty: BTreeSet::new(),
@@ -234,6 +241,8 @@ impl Directory {
             DirectoryCommand::DropDraft(ask) => self.drop_draft(ask),
             DirectoryCommand::ScheduleAccessible(ask) => self.schedule_accessible(ask, events),
             DirectoryCommand::ScheduleOverlapping(ask) => self.schedule_overlapping(ask, events),
+            DirectoryCommand::MoveShowtime(ask) => self.move_showtime(ask, events),
+            DirectoryCommand::ChangeProfile(ask) => self.change_profile(ask),
         }
     }
 }

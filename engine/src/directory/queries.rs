@@ -13,6 +13,8 @@ use std::ops::Bound;
 const EVENTS_LIMIT: usize = 100;
 /// The most events per page.
 const EVENTS_LIMIT_MAX: usize = 1_000;
+/// The most profiles in one answer.
+const PROFILES_MAX: usize = 200;
 
 /// A search for events that is under way.
 struct EventSearch {
@@ -75,6 +77,12 @@ impl Directory {
                 original: self.originals.get(id).copied(),
                 successor: self.successors.get(id).copied(),
             },
+            DirectoryQuery::Billing(id) => DirectoryAnswer::Billing(self.billing(*id).map(Box::new)),
+            DirectoryQuery::Profiles(wanted) => {
+                let found =
+                    wanted.iter().take(PROFILES_MAX).filter_map(|of| Some((*of, self.profiles.get(of)?.clone())));
+                DirectoryAnswer::Profiles(found.collect())
+            }
             DirectoryQuery::Organisations => return self.all_organisations(),
             DirectoryQuery::Catalogue { after } => {
                 DirectoryAnswer::Catalogue(Some(Box::new(self.catalogue_after(*after))))

@@ -4,8 +4,8 @@ use super::{Counters, Directory};
 use crate::bounds::Bounds;
 use crate::row::{CorruptRow, ROW_VERSION, Row, RowWriter, row_key, row_value};
 use crate::{
-    EventId, GroupId, Loader, NodeNumber, NodeState, OrganisationId, SeatMap, ShowtimeId, ShowtimeState, TokenKey,
-    UserId, VenueId, VenueRecord, codec,
+    EventId, GroupId, Loader, NodeNumber, NodeState, OrganisationId, ProfileOf, SeatMap, ShowtimeId, ShowtimeState,
+    TokenKey, UserId, VenueId, VenueRecord, codec,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -44,6 +44,10 @@ const TABLE_ACCESSIBLE_HOURS: u8 = 0x1c;
 const TABLE_SUCCESSORS: u8 = 0x1d;
 /// Of which showtime one that is provisioning is a copy.
 const TABLE_ORIGINALS: u8 = 0x1e;
+/// The last move of a showtime.
+const TABLE_MOVES: u8 = 0x1f;
+/// Profiles: of organisations, of venues, of events.
+const TABLE_PROFILES: [u8; 3] = [0x20, 0x21, 0x22];
 
 /// Bytes of one piece of a layout.
 const PIECE_LEN: usize = 32 << 10;
@@ -67,6 +71,8 @@ pub(super) enum Dirty {
     AccessibleHours(ShowtimeId),
     Successor(ShowtimeId),
     Original(ShowtimeId),
+    Move(ShowtimeId),
+    Profile(ProfileOf),
 }
 
 /// A venue as it is stored: its layouts have rows of their own.
@@ -214,6 +220,15 @@ impl Directory {
             }
             Dirty::Successor(id) => put_or_remove(TABLE_SUCCESSORS, id.0, self.successors.get(&id), rows),
             Dirty::Original(id) => put_or_remove(TABLE_ORIGINALS, id.0, self.originals.get(&id), rows),
+            Dirty::Move(id) => put_or_remove(TABLE_MOVES, id.0, self.moves.get(&id), rows),
+            Dirty::Profile(of) => {
+                let (table, id) = match of {
+                    ProfileOf::Organisation(id) => (TABLE_PROFILES[0], id.0),
+                    ProfileOf::Venue(id) => (TABLE_PROFILES[1], id.0),
+                    ProfileOf::Event(id) => (TABLE_PROFILES[2], id.0),
+                };
+                put_or_remove(table, id, self.profiles.get(&of), rows);
+            }
         }
     }
 
@@ -244,6 +259,8 @@ impl Directory {
         self.accessible_hours.keys().for_each(|&id| self.write_row(Dirty::AccessibleHours(id), rows));
         self.successors.keys().for_each(|&id| self.write_row(Dirty::Successor(id), rows));
         self.originals.keys().for_each(|&id| self.write_row(Dirty::Original(id), rows));
+        self.moves.keys().for_each(|&id| self.write_row(Dirty::Move(id), rows));
+        self.profiles.keys().for_each(|&of| self.write_row(Dirty::Profile(of), rows));
     }
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
@@ -339,7 +356,21 @@ impl Directory {
                 self.successors.insert(ShowtimeId(id), successor);
                 self.replaced.insert((successor, ShowtimeId(id)));
             }
-            _ => return Err(row.corrupt("an unknown table")),
+            TABLE_MOVES => {
+                let [id] = row.key_parts()?;
+                self.moves.insert(ShowtimeId(id), row.decode()?);
+            }
+            _ => {
+                let kind = TABLE_PROFILES.iter().position(|known| *known == table);
+                let kind = kind.ok_or_else(|| row.corrupt("an unknown table"))?;
+                let [id] = row.key_parts()?;
+                let of = [
+                    ProfileOf::Organisation(OrganisationId(id)),
+                    ProfileOf::Venue(VenueId(id)),
+                    ProfileOf::Event(EventId(id)),
+                ];
+                self.profiles.insert(of[kind], row.decode()?);
+            }
         }
         Ok(())
     }
@@ -429,6 +460,12 @@ impl Directory {
             self.originals.iter().find(|(id, of)| !is_provisioning(id) || !self.showtimes.contains_key(of))
         {
             return fail(format!("{id} is no copy that is provisioning"));
+        }
+        if let Some(id) = self.moves.keys().find(|id| !self.showtimes.contains_key(id)) {
+            return fail(format!("{id} has moved and is missing"));
+        }
+        if let Some(of) = self.profiles.keys().find(|of| self.must_have(**of).is_err()) {
+            return fail(format!("{of:?} has a profile and is missing"));
         }
         for (old, new) in &self.successors {
             let (Some(record), Some(successor)) = (self.showtimes.get(old), self.showtimes.get(new)) else {

@@ -1,5 +1,6 @@
 //! The directory: transcripts of its commands and refusals, comparison with a model, and loading from rows.
 
+mod amend;
 mod audits;
 mod catalogue;
 mod cluster;

@@ -235,5 +235,8 @@ pub(super) fn events() -> Vec<Event> {
         Event::QueueScheduled,
         Event::CallsUndone { tickets: vec![TICKET, TicketNumber(300)] },
         Event::AreaSized { area: AreaId(1), size: crate::AreaSize { capacity: 3_000, kept_back: 200 } },
+        Event::ShowtimeCanceled { reason: "Storm".into() },
+        Event::PricesChanged { prices: vec![crate::Money { amount: 4_500, currency: crate::Currency(*b"EUR") }] },
+        Event::ShowtimeMoved { showtime, event: crate::EventId(3) },
     ]
 }

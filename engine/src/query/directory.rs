@@ -1,8 +1,8 @@
 //! The queries to the directory, and its answers.
 
 use crate::{
-    EventDetails, EventId, GroupId, Money, NodeNumber, NodeState, OrganisationId, PassKey, Role, Sale, SeatMap,
-    Sequence, ShowtimeId, ShowtimeState, Timestamp, TokenKey, UserId, VenueId,
+    Billing, EventDetails, EventId, GroupId, Money, NodeNumber, NodeState, OrganisationId, PassKey, Profile, ProfileOf,
+    Role, Sale, SeatMap, Sequence, ShowtimeId, ShowtimeState, Timestamp, TokenKey, UserId, VenueId,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -82,6 +82,10 @@ pub enum DirectoryQuery {
         /// Its [`sequence`](CataloguePart::sequence).
         sequence: Sequence,
     },
+    /// When and where a showtime takes place: [`DirectoryAnswer::Billing`].
+    Billing(ShowtimeId),
+    /// Profiles, of the first 200 that are named: [`DirectoryAnswer::Profiles`].
+    Profiles(Vec<ProfileOf>),
 }
 
 /// Which events are wanted. All conditions must hold. Texts are compared without case, accents and spaces around.
@@ -170,6 +174,10 @@ pub enum DirectoryAnswer {
     /// To [`DirectoryQuery::Catalogue`], and to [`DirectoryQuery::CatalogueSince`]: `None` if the changes are not known
     /// any more, so that the copy must be made again.
     Catalogue(Option<Box<CataloguePart>>),
+    /// To [`DirectoryQuery::Billing`].
+    Billing(Option<Box<Billing>>),
+    /// To [`DirectoryQuery::Profiles`], without those that are empty.
+    Profiles(BTreeMap<ProfileOf, Profile>),
 }
 
 /// A part of the catalogue for a gateway that keeps a copy.

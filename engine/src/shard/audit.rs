@@ -90,7 +90,7 @@ impl Shard {
             if hold.held_at > self.state.now {
                 return Err(format!("{id} was held in the future"));
             }
-            if hold.total != showtime.price_of(&hold.places) {
+            if hold.total != showtime.price_of(id, &hold.places) {
                 return Err(format!("the total of {id} is wrong"));
             }
         }
@@ -116,6 +116,12 @@ impl Shard {
         }
         if let Some((counter, _)) = self.names.iter().find(|(counter, _)| self.orders.get(*counter).is_none()) {
             return Err(format!("order {counter} has a name and is missing"));
+        }
+        if let Some((counter, _)) = self.links.iter().find(|(counter, _)| self.orders.get(*counter).is_none()) {
+            return Err(format!("order {counter} has a link and is missing"));
+        }
+        for (id, showtime) in self.showtimes.iter() {
+            self.audit_cancellation(showtime).map_err(|reason| format!("{id}: {reason}"))?;
         }
         for (counter, _) in self.past_holders.iter() {
             if self.holds.get(counter).is_some() || !self.was_held(self.hold_id(counter)) {
@@ -152,7 +158,7 @@ impl Shard {
             let mut kept = 0;
             if order.state == OrderState::Completed {
                 buyer.taken = buyer.taken.saturating_add(count(&order.places));
-                kept = i128::from(showtime.price_of(&order.places).amount);
+                kept = i128::from(showtime.price_of(order.hold, &order.places).amount);
                 for &seat in &order.places.seats {
                     own(order.showtime, seat, SeatState::Sold)?;
                 }
@@ -166,7 +172,8 @@ impl Shard {
             }
             audit_payments(order, self.older_payments.of(id), &self.state.bounds)
                 .map_err(|reason| format!("{id}: {reason}"))?;
-            self.audit_total(order, showtime.price_of(&order.places)).map_err(|reason| format!("{id}: {reason}"))?;
+            self.audit_total(order, showtime.price_of(order.hold, &order.places))
+                .map_err(|reason| format!("{id}: {reason}"))?;
             let gone = i128::from(order.refunded.amount) + i128::from(order.refund_due.amount);
             // The buyer may have got money back and kept the seats.
             let least = if order.state == OrderState::Completed { 0 } else { kept };

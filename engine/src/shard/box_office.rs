@@ -2,18 +2,21 @@
 //! looks, because a venue sells a hundred thousand.
 
 use super::Shard;
+use super::order::{kept, owes};
 use super::seating::BlockId;
 use super::showtime::Showtime;
 use crate::look::{Effort, cost};
 use crate::spelling::{Words, spellings};
 use crate::{
-    BlockView, BoughtView, CategoryId, Look, Money, OrderFilter, OrderId, OrderState, OrderView, Report, ReturnedOnDay,
-    SalesView, SeatId, ShardAnswer, ShowtimeId, SoldOnDay, Timestamp,
+    BlockView, BoughtView, CategoryId, Look, Money, OrderFilter, OrderId, OrderState, OrderView, PaymentOutcome,
+    Repayment, Report, ReturnedOnDay, SalesView, SeatId, ShardAnswer, ShowtimeId, SoldOnDay, Timestamp,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most orders per page.
 const ORDERS_MAX: usize = 1_000;
+/// The most orders whose failed refunds are listed.
+const FAILURES_MAX: usize = 100;
 
 /// A search for orders that is under way.
 struct OrderSearch {
@@ -48,12 +51,15 @@ struct OrderSums {
     captured: i64,
     refund_due: i64,
     refunded: i64,
+    /// What the places that are sold have cost, by category.
+    revenue: BTreeMap<CategoryId, i64>,
 }
 
 /// Sums over the orders of a showtime, by the day on which they were placed.
 struct DaySums {
     days: Vec<Timestamp>,
-    sold: BTreeMap<(usize, Option<String>, CategoryId), u64>,
+    /// How many, and what they have cost.
+    sold: BTreeMap<(usize, Option<String>, CategoryId), (u64, i64)>,
     returned: BTreeMap<(usize, Option<String>), i64>,
 }
 
@@ -140,8 +146,13 @@ impl Shard {
 
     /// The figures of a showtime. What is sold, held and called is as of the last look.
     pub(super) fn report(&self, id: ShowtimeId) -> Look<Self> {
-        let sums = OrderSums { orders: BTreeMap::new(), captured: 0, refund_due: 0, refunded: 0 };
-        let add = |sums: &mut OrderSums, _: &Showtime, order: &OrderView| {
+        let sums =
+            OrderSums { orders: BTreeMap::new(), captured: 0, refund_due: 0, refunded: 0, revenue: BTreeMap::new() };
+        let add = |sums: &mut OrderSums, showtime: &Showtime, order: &OrderView| {
+            for (category, _, worth) in showtime.sold_to(order) {
+                let sum = sums.revenue.entry(category).or_default();
+                *sum = sum.saturating_add(worth);
+            }
             *sums.orders.entry(order.state).or_insert(0) += 1;
             sums.captured = sums.captured.saturating_add(order.captured.amount);
             sums.refund_due = sums.refund_due.saturating_add(order.refund_due.amount);
@@ -170,8 +181,42 @@ impl Shard {
     pub(super) fn sales(&self, id: ShowtimeId, days: &[Timestamp]) -> Look<Self> {
         let sums = DaySums { days: days.to_vec(), sold: BTreeMap::new(), returned: BTreeMap::new() };
         self.over_orders(id, 0, sums, DaySums::add, |showtime, sums| {
-            ShardAnswer::Sales(showtime.map(|showtime| sums.view(showtime)))
+            ShardAnswer::Sales(showtime.map(|showtime| sums.view(showtime).0))
         })
+    }
+
+    /// The same, with what the places have cost.
+    pub(super) fn takings(&self, id: ShowtimeId, days: &[Timestamp]) -> Look<Self> {
+        let sums = DaySums { days: days.to_vec(), sold: BTreeMap::new(), returned: BTreeMap::new() };
+        self.over_orders(id, 0, sums, DaySums::add, |showtime, sums| {
+            ShardAnswer::Takings(showtime.map(|showtime| sums.view(showtime)))
+        })
+    }
+
+    /// How far the buyers of a showtime have got their money back.
+    pub(super) fn repayment(&self, id: ShowtimeId) -> Look<Self> {
+        let Some(nothing) = self.showtimes.get(&id).map(Showtime::no_money) else {
+            return Look::Answer(ShardAnswer::Repayment(None));
+        };
+        let (returned, outstanding, failures) = (nothing, nothing, Vec::new());
+        let sums = Repayment { waiting: 0, under_way: 0, failed: 0, refunded: 0, returned, outstanding, failures };
+        let add = |sums: &mut Repayment, _: &Showtime, order: &OrderView| {
+            sums.returned.amount = sums.returned.amount.saturating_add(order.refunded.amount);
+            sums.outstanding.amount = sums.outstanding.amount.saturating_add(kept(order) + order.refund_due.amount);
+            let last = order.payments.iter().rfind(|payment| payment.refund);
+            match order.state {
+                OrderState::Completed => sums.waiting += 1,
+                OrderState::Refunded => sums.refunded += 1,
+                _ if !owes(order) => {}
+                _ if last.is_none_or(|refund| refund.outcome == PaymentOutcome::Succeeded) => sums.under_way += 1,
+                _ => {
+                    sums.failed += 1;
+                    let has_room = sums.failures.len() < FAILURES_MAX;
+                    sums.failures.extend(has_room.then_some((order.order, order.refund_due)));
+                }
+            }
+        };
+        self.over_orders(id, 0, sums, add, |_, sums| ShardAnswer::Repayment(Some(Box::new(sums))))
     }
 }
 
@@ -183,22 +228,15 @@ impl DaySums {
             let sum = self.returned.entry((day, order.channel.clone())).or_default();
             *sum = sum.saturating_add(back);
         }
-        if order.state != OrderState::Completed {
-            return;
-        }
-        let mut add = |category, quantity| {
-            *self.sold.entry((day, order.channel.clone(), category)).or_default() += quantity;
-        };
-        for &seat in &order.places.seats {
-            add(CategoryId(showtime.seats.category(seat) as u16), 1);
-        }
-        for &(area, quantity) in &order.places.areas {
-            add(showtime.seat_map.areas[usize::from(area.0)].category, quantity.into());
+        for (category, quantity, worth) in showtime.sold_to(order) {
+            let sums = self.sold.entry((day, order.channel.clone(), category)).or_default();
+            *sums = (sums.0 + u64::from(quantity), sums.1.saturating_add(worth));
         }
     }
 
-    fn view(self, showtime: &Showtime) -> SalesView {
-        let sold = self.sold.into_iter().map(|((day, channel, category), quantity)| SoldOnDay {
+    fn view(self, showtime: &Showtime) -> (SalesView, Vec<Money>) {
+        let worth = self.sold.values().map(|&(_, amount)| Money { amount, ..showtime.no_money() }).collect();
+        let sold = self.sold.into_iter().map(|((day, channel, category), (quantity, _))| SoldOnDay {
             day: day as u32,
             channel,
             category,
@@ -209,15 +247,24 @@ impl DaySums {
             channel,
             amount: Money { amount, ..showtime.no_money() },
         });
-        SalesView { sold: sold.collect(), returned: returned.collect() }
+        (SalesView { sold: sold.collect(), returned: returned.collect() }, worth)
     }
 }
 
 impl Showtime {
+    /// What an order has bought and still has: a category, how many places of it, and what they have cost.
+    fn sold_to(&self, order: &OrderView) -> impl Iterator<Item = (CategoryId, u32, i64)> {
+        let prices = self.prices_of(order.hold);
+        let sold = self.categories_of(&order.places).take_while(|_| order.state == OrderState::Completed);
+        sold.map(|(category, count)| {
+            (category, count, prices[usize::from(category.0)].amount.saturating_mul(count.into()))
+        })
+    }
+
     fn report(&self, sums: OrderSums) -> Report {
         let categories = self.category_counts();
         let revenue = categories.iter().map(|category| Money {
-            amount: category.price.amount.saturating_mul(i64::from(category.sold)),
+            amount: sums.revenue.get(&category.category).copied().unwrap_or(0),
             currency: category.price.currency,
         });
         let money = |amount| Money { amount, ..self.no_money() };

@@ -30,6 +30,8 @@ pub(crate) enum Due {
     Offers(ShowtimeId),
     /// What stood still in a closed line ends.
     Resumption(ShowtimeId),
+    /// More orders of a showtime that was called off are paid back.
+    Repayment(ShowtimeId),
 }
 
 /// The ordered set of deadlines. Derived from the rest of the state, and rebuilt at load.

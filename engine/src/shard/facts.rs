@@ -4,10 +4,16 @@ use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
 use serde::{Serialize, de::DeserializeOwned};
 
 /// A fact about one showtime. `None` is what a showtime starts with.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(super) struct Fact<T> {
     value: Option<T>,
     is_dirty: bool,
+}
+
+impl<T> Default for Fact<T> {
+    fn default() -> Self {
+        Self { value: None, is_dirty: false }
+    }
 }
 
 impl<T: Serialize + DeserializeOwned> Fact<T> {

@@ -118,7 +118,7 @@ impl Shard {
         let id = self.hold_id(self.counters.hold);
         let showtime = self.showtime_mut(showtime_id);
         showtime.hold(&places);
-        let total = showtime.price_of(&places);
+        let total = showtime.price_of(id, &places);
         showtime.change_taken(user, |taken| taken + count(&places)).holds.push(id);
         showtime.live_holds += 1;
         if let Some(ticket) = ticket {

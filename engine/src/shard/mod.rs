@@ -25,6 +25,8 @@ pub(crate) mod model;
 mod order;
 mod outage;
 pub(crate) mod payment_history;
+mod pictures;
+mod prices;
 mod queries;
 mod ranks;
 mod rows;
@@ -71,6 +73,9 @@ pub struct Shard {
     refunded: Table<Places>,
     /// Buyers' names, by the counters of their orders.
     names: Table<String>,
+    /// The generations of links that were replaced, by the counters of their orders.
+    links: Table<u8>,
+    pictures: pictures::Pictures,
     /// Places of orders that were refunded although the buyer keeps them.
     paid_back: Table<Places>,
     /// Buyers of the newest holds that have ended, by the counters of the holds.
@@ -122,6 +127,8 @@ impl Shard {
             older_payments: OlderPayments::default(),
             refunded: Table::default(),
             names: Table::default(),
+            links: Table::default(),
+            pictures: pictures::Pictures::default(),
             paid_back: Table::default(),
             past_holders: Table::default(),
             under_way: Table::default(),
@@ -225,6 +232,7 @@ impl Shard {
                 Due::Admission(showtime) => self.admit(showtime, &mut events),
                 Due::Offers(showtime) => self.go_on_offering(showtime),
                 Due::Resumption(showtime) => self.end_standstill(showtime),
+                Due::Repayment(showtime) => self.repay(showtime, &mut events),
             }
             self.make_offers(&mut events);
             self.follow_seats(&events);
@@ -346,11 +354,14 @@ impl StateMachine for Shard {
     }
 
     fn growth(&self, ask: &Envelope<ShardCommand>) -> Option<Growth> {
-        let ShardCommand::JoinQueue(join) = &ask.command else { return None };
+        let growth = ask.command.growth()?;
         // Who has a ticket may come back to it at any time, and a request that comes again gets its first answer.
-        let has_ticket = self.showtime(join.showtime).ok()?.line.ticket_of(join.user).is_some();
+        let has_ticket = match &ask.command {
+            ShardCommand::JoinQueue(join) => self.showtime(join.showtime).ok()?.line.ticket_of(join.user).is_some(),
+            _ => false,
+        };
         let is_new = !ask.request.is_some_and(|request| self.state.remembers(request));
-        (is_new && !has_ticket).then_some(Growth::Line)
+        (is_new && !has_ticket).then_some(growth)
     }
 
     fn needs(command: &ShardCommand) -> Needs {

@@ -131,6 +131,7 @@ impl Shard {
             return Err("the order was refunded");
         }
         let showtime = self.showtimes.get(&order.showtime).ok_or("the seats were gone")?;
+        showtime.must_take_place().map_err(|_| "the show is cancelled")?;
         let fits = |&(area, count): &(crate::AreaId, u32)| {
             usize::from(area.0) < showtime.areas.len() && showtime.free_places(area) >= count
         };

@@ -28,6 +28,13 @@ impl Shard {
             ShardQuery::Beacons => return self.planned_beacons(None, Vec::new()),
             ShardQuery::Orders(filter) => return self.find_orders(filter),
             ShardQuery::Sales { showtime, days } => return self.sales(*showtime, days),
+            ShardQuery::Takings { showtime, days } => return self.takings(*showtime, days),
+            ShardQuery::Repayment(id) => return self.repayment(*id),
+            ShardQuery::Particulars(id) => {
+                ShardAnswer::Particulars(of(id).map(|showtime| Box::new(showtime.particulars())))
+            }
+            &ShardQuery::Link(order) => ShardAnswer::Link(self.link_of(order).ok()),
+            &ShardQuery::Picture(house, event) => ShardAnswer::Picture(self.pictures.get(house, event).cloned()),
             ShardQuery::SoldByChannel(id) => return self.sold_by_channel(*id),
             &ShardQuery::Remembers(request) => ShardAnswer::Remembers(self.state.remembers(request)),
             ShardQuery::AreaSizes(id) => {

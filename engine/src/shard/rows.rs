@@ -3,6 +3,7 @@
 use super::closing::STILL_FOR;
 use super::deadlines::Deadlines;
 use super::hold::count;
+use super::pictures::TABLE_PICTURES;
 use super::showtime::{self, Loading, TABLE_SEAT_MAP, TABLE_SETTINGS};
 use super::{Counters, Due, Shard};
 use crate::bounds::Bounds;
@@ -32,6 +33,8 @@ const TABLE_PAID_BACK: u8 = 0x37;
 const TABLE_PAST_HOLDERS: u8 = 0x38;
 /// Pages of buyers' names.
 const TABLE_NAMES: u8 = 0x39;
+/// Pages of the generations of links.
+const TABLE_LINKS: u8 = 0x3a;
 
 fn whole(reason: impl Into<String>) -> CorruptRow {
     CorruptRow { key: String::new(), reason: reason.into() }
@@ -88,6 +91,8 @@ impl Shard {
         self.paid_back.write_all(TABLE_PAID_BACK, &[], rows);
         self.past_holders.write_all(TABLE_PAST_HOLDERS, &[], rows);
         self.names.write_all(TABLE_NAMES, &[], rows);
+        self.links.write_all(TABLE_LINKS, &[], rows);
+        self.pictures.write_all(rows);
     }
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
@@ -106,6 +111,8 @@ impl Shard {
         self.paid_back.write_dirty(TABLE_PAID_BACK, &[], rows);
         self.past_holders.write_dirty(TABLE_PAST_HOLDERS, &[], rows);
         self.names.write_dirty(TABLE_NAMES, &[], rows);
+        self.links.write_dirty(TABLE_LINKS, &[], rows);
+        self.pictures.write_dirty(rows);
     }
 
     fn finish_showtimes(&mut self, loading: &mut BTreeMap<ShowtimeId, Loading>) -> Result<(), CorruptRow> {
@@ -173,6 +180,11 @@ impl Shard {
                 let [page] = row.key_parts()?;
                 self.past_holders.load_page(page, row)?;
             }
+            TABLE_LINKS => {
+                let [page] = row.key_parts()?;
+                self.links.load_page(page, row)?;
+            }
+            TABLE_PICTURES => self.pictures.load(row)?,
             TABLE_NAMES => {
                 let [page] = row.key_parts()?;
                 self.names.load_page(page, row)?;
@@ -262,6 +274,7 @@ impl Shard {
                 (showtime.step_due, Due::Admission(id)),
                 (showtime.lots_due, Due::Lots(id)),
                 (showtime.offers_due(), Due::Offers(id)),
+                (showtime.repayment_due(), Due::Repayment(id)),
             ] {
                 deadlines.replace(None, at, due);
             }

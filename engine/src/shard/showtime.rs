@@ -2,6 +2,7 @@
 
 use super::addresses::Addresses;
 use super::closing::Closing;
+use super::commands::cancel_showtime::CalledOff;
 use super::facts::Fact;
 use super::line::{Line, LineHead, LineTables, Standing};
 use super::seating::{BlockId, Seats};
@@ -10,9 +11,9 @@ use crate::bounds::Bounds;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
 use crate::table::Table;
 use crate::{
-    AREA_CAPACITY_MAX, AreaCounts, AreaId, AreaSize, CategoryCounts, CreateShowtime, DrawBundle, DrawTimes, HoldId,
-    Method, Millis, Money, MovedOpening, OrderId, OrganisationId, Places, Rules, Sale, SeatId, SeatMap, SeatState,
-    ShowtimeId, Timestamp, UserId, codec,
+    AREA_CAPACITY_MAX, AreaCounts, AreaId, AreaSize, CategoryCounts, CreateShowtime, DrawBundle, DrawTimes,
+    EarlierPrices, HoldId, Method, Millis, Money, MovedOpening, OrderId, OrganisationId, Places, Rules, Sale, SeatId,
+    SeatMap, SeatState, ShowtimeId, Timestamp, UserId, codec,
 };
 use foldhash::quality::FixedState;
 use hashbrown::HashMap;
@@ -49,6 +50,10 @@ pub(super) const TABLE_EXTENDED: u8 = 0x1a;
 pub(super) const TABLE_CLOSING: u8 = 0x1b;
 /// The places of areas, where they are no longer those of the seat map.
 pub(super) const TABLE_AREA_SIZES: u8 = 0x1c;
+/// The prices before each change.
+pub(super) const TABLE_EARLIER_PRICES: u8 = 0x1d;
+/// That it was called off.
+pub(super) const TABLE_CALLED_OFF: u8 = 0x1e;
 /// Pages of tickets.
 pub(super) const TABLE_TICKETS: u8 = 0x20;
 /// Pages of segments.
@@ -178,6 +183,8 @@ pub(crate) struct Showtime {
     draw_times: Fact<DrawTimes>,
     counts_addresses: Fact<bool>,
     sized_areas: Fact<BTreeMap<u16, AreaSize>>,
+    pub(super) earlier_prices: Fact<Vec<EarlierPrices>>,
+    pub(super) called_off: Fact<CalledOff>,
     /// How the line was closed, if it is.
     pub(super) closing: Fact<Closing>,
     /// Derived.
@@ -234,6 +241,8 @@ impl Showtime {
             draw_times: Fact::default(),
             counts_addresses: Fact::default(),
             sized_areas: Fact::default(),
+            earlier_prices: Fact::default(),
+            called_off: Fact::default(),
             closing: Fact::default(),
             addresses: Addresses::new(),
             extended: Table::default(),
@@ -255,6 +264,12 @@ impl Showtime {
 
     pub(crate) fn prices(&self) -> &[Money] {
         &self.settings.prices
+    }
+
+    pub(crate) fn set_prices(&mut self, prices: Vec<Money>, earlier: Vec<EarlierPrices>) {
+        self.settings.prices = prices;
+        self.settings_dirty = true;
+        self.earlier_prices.set(Some(earlier));
     }
 
     pub(crate) fn message(&self) -> Option<&String> {
@@ -444,21 +459,6 @@ impl Showtime {
         places.seats.iter().all(|&seat| self.seats.contains(seat)) && places.areas.iter().all(fits)
     }
 
-    /// The price of these seats and places. Damaged rows may list any number of places. So the sum saturates, and the
-    /// check of the total finds the damage.
-    pub(crate) fn price_of(&self, places: &Places) -> Money {
-        let mut total = self.no_money();
-        for &seat in &places.seats {
-            total.amount = total.amount.saturating_add(self.prices()[self.seats.category(seat)].amount);
-        }
-        for &(area, count) in &places.areas {
-            let category = self.seat_map.areas[usize::from(area.0)].category;
-            let price = self.prices()[usize::from(category.0)].amount;
-            total.amount = total.amount.saturating_add(price.saturating_mul(i64::from(count)));
-        }
-        total
-    }
-
     /// The seats of the list that a buyer with this channel cannot have: those not free, and those reserved for the
     /// waitlist.
     pub(crate) fn in_the_way(&self, seats: &[SeatId], channel: Option<&str>) -> Vec<SeatId> {
@@ -600,6 +600,8 @@ impl Showtime {
         self.counts_addresses.write_all(TABLE_ADDRESSES, id, rows);
         self.closing.write_all(TABLE_CLOSING, id, rows);
         self.sized_areas.write_all(TABLE_AREA_SIZES, id, rows);
+        self.earlier_prices.write_all(TABLE_EARLIER_PRICES, id, rows);
+        self.called_off.write_all(TABLE_CALLED_OFF, id, rows);
         self.extended.write_all(TABLE_EXTENDED, &[id], rows);
         self.line.write_all(LINE_TABLES, id, rows);
     }
@@ -628,6 +630,8 @@ impl Showtime {
         self.counts_addresses.write_dirty(TABLE_ADDRESSES, id, rows);
         self.closing.write_dirty(TABLE_CLOSING, id, rows);
         self.sized_areas.write_dirty(TABLE_AREA_SIZES, id, rows);
+        self.earlier_prices.write_dirty(TABLE_EARLIER_PRICES, id, rows);
+        self.called_off.write_dirty(TABLE_CALLED_OFF, id, rows);
         self.extended.write_dirty(TABLE_EXTENDED, &[id], rows);
         self.line.write_dirty(LINE_TABLES, id, rows);
     }
@@ -672,9 +676,8 @@ impl Loading {
 pub(super) fn parse_key(table: u8, row: &Row) -> Result<(ShowtimeId, u64), CorruptRow> {
     let (id, page) = match table {
         TABLE_PROGRESS | TABLE_AREAS | TABLE_BLOCKS | TABLE_OFFERS | TABLE_ACCESSIBLE | TABLE_DRAW_TIMES
-        | TABLE_ADDRESSES | TABLE_CLOSING | TABLE_AREA_SIZES | TABLE_CALLS | TABLE_ATTENDANCE => {
-            (row.key_parts::<1>()?[0], 0)
-        }
+        | TABLE_ADDRESSES | TABLE_CLOSING | TABLE_AREA_SIZES | TABLE_EARLIER_PRICES | TABLE_CALLED_OFF
+        | TABLE_CALLS | TABLE_ATTENDANCE => (row.key_parts::<1>()?[0], 0),
         TABLE_SEATS | TABLE_EXTENDED | TABLE_TICKETS | TABLE_SEGMENTS | TABLE_ROOTS | TABLE_HEARD | TABLE_RETURNED => {
             row.key_parts::<2>()?.into()
         }
@@ -724,6 +727,8 @@ impl Showtime {
             TABLE_ADDRESSES => self.counts_addresses.load(row)?,
             TABLE_CLOSING => self.closing.load(row)?,
             TABLE_AREA_SIZES => self.sized_areas.load(row)?,
+            TABLE_EARLIER_PRICES => self.earlier_prices.load(row)?,
+            TABLE_CALLED_OFF => self.called_off.load(row)?,
             TABLE_EXTENDED => self.extended.load_page(page, row)?,
             TABLE_TICKETS => self.line.load_tickets(page, row)?,
             TABLE_SEGMENTS => self.line.load_segments(page, row)?,
@@ -752,6 +757,7 @@ impl Showtime {
         if self.seats.blocks_in_use() != self.blocks.iter().map(|(&number, block)| (number, block.seats)).collect() {
             return Err("the blocks do not match the blocked seats".into());
         }
+        self.check_earlier_prices()?;
         self.line.finish_load()
     }
 

@@ -44,6 +44,8 @@ struct Area {
 struct Venue {
     seats: Vec<Seat>,
     areas: Vec<Area>,
+    /// Then the group itself ends orders and takes seats back.
+    is_called_off: bool,
 }
 
 struct Hold {
@@ -145,7 +147,7 @@ impl Inventory {
             {
                 let seats = vec![Seat::Free; ask.seat_map.seat_count()];
                 let areas = ask.seat_map.areas.iter().map(|area| Area { capacity: area.capacity, ..Area::default() });
-                self.venues.insert(ask.showtime, Venue { seats, areas: areas.collect() });
+                self.venues.insert(ask.showtime, Venue { seats, areas: areas.collect(), is_called_off: false });
             }
             ShardCommand::RaiseLevel(ask) if told.reply.result.is_ok() => {
                 let level = self.levels.entry(group).or_default();
@@ -226,7 +228,8 @@ impl Inventory {
     }
 
     fn book(&mut self, record: &EventRecord, showtime: ShowtimeId, told: Option<&Told>) -> Result<(), String> {
-        let owned = |user: UserId| match asker(told) {
+        let is_called_off = self.venues.get(&showtime).is_some_and(|venue| venue.is_called_off);
+        let owned = |user: UserId| match asker(told).filter(|_| !is_called_off) {
             Some(asker) if asker != user => Err(format!("{asker} did this to something that belongs to {user}")),
             _ => Ok(()),
         };
@@ -304,6 +307,9 @@ impl Inventory {
                 known.stage = Stage::Ended;
             }
             Event::SeatsPurchased { order, places } => self.sell(record.at, showtime, *order, places)?,
+            Event::ShowtimeCanceled { .. } => {
+                self.venues.get_mut(&showtime).ok_or("the showtime is unknown")?.is_called_off = true;
+            }
             Event::AreaSized { area, size } => {
                 let area = self.venues.get_mut(&showtime).and_then(|venue| venue.areas.get_mut(usize::from(area.0)));
                 let area = area.filter(|area| area.held + area.sold + size.kept_back <= size.capacity);
@@ -318,11 +324,13 @@ impl Inventory {
             Event::SeatsReleased { places, .. } => {
                 let refunded = command_of(told).and_then(taken_back).map(|(order, _)| order);
                 let is_right = |seat| match refunded {
+                    _ if is_called_off && matches!(seat, Seat::Sold(_)) => true,
                     Some(order) => seat == Seat::Sold(order),
                     None => seat == Seat::Blocked,
                 };
                 let change = |area: &mut Area, count| {
-                    refunded.is_some() && area.sold.checked_sub(count).map(|sold| area.sold = sold).is_some()
+                    (refunded.is_some() || is_called_off)
+                        && area.sold.checked_sub(count).map(|sold| area.sold = sold).is_some()
                 };
                 self.move_places(showtime, places, is_right, Seat::Free, change)?;
             }

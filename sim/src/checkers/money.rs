@@ -1,6 +1,7 @@
 //! Money adds up at every moment: what was captured, less what was refunded and what is due to be, is the price of the
 //! seats sold, less refunds whose buyers keep their seats. No payment counts twice, no order completes twice, and any
-//! excess is due to be refunded. At the end nothing is due any more.
+//! excess is due to be refunded. Seats cost what they did when they were held. At the end nothing is due any more, and
+//! nothing of a showtime that was called off is sold.
 
 use super::{Checker, Look, taken_back};
 use crate::history::Ask;
@@ -8,7 +9,8 @@ use crate::player::{Played, Told};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use vestibule_engine::{
-    Currency, Event, Money, OrderId, PaymentId, Places, SeatMap, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId,
+    Currency, Event, HoldId, Money, OrderId, PaymentId, PlaceNamedOrder, Places, SeatMap, ShardAnswer, ShardCommand,
+    ShardQuery, ShowtimeId,
 };
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -23,6 +25,11 @@ struct Account {
 }
 
 struct Order {
+    showtime: ShowtimeId,
+    /// Those of its hold.
+    prices: Vec<Money>,
+    /// Its seats when it was placed.
+    places: Places,
     currency: Currency,
     completed: bool,
     accounts: BTreeMap<Currency, Account>,
@@ -32,6 +39,9 @@ struct Order {
 #[derive(Default)]
 pub struct MoneyAtRest {
     venues: BTreeMap<ShowtimeId, (Arc<SeatMap>, Vec<Money>)>,
+    /// The prices of when each hold was made.
+    holds: BTreeMap<HoldId, Vec<Money>>,
+    called_off: BTreeSet<ShowtimeId>,
     orders: BTreeMap<OrderId, Order>,
     payments: BTreeSet<(OrderId, PaymentId)>,
     /// Refunds that were recorded as done: the amount, and whether it bounced since.
@@ -39,8 +49,9 @@ pub struct MoneyAtRest {
 }
 
 impl MoneyAtRest {
-    fn price(&self, showtime: ShowtimeId, places: &Places) -> Result<i64, String> {
-        let (map, prices) = self.venues.get(&showtime).ok_or_else(|| format!("{showtime} is unknown"))?;
+    fn price(&self, order: OrderId, places: &Places) -> Result<i64, String> {
+        let Order { showtime, prices, .. } = self.orders.get(&order).ok_or_else(|| format!("nobody placed {order}"))?;
+        let (map, _) = self.venues.get(showtime).ok_or_else(|| format!("{showtime} is unknown"))?;
         let categories: Vec<usize> = map
             .sections
             .iter()
@@ -53,6 +64,19 @@ impl MoneyAtRest {
             prices[usize::from(map.areas[usize::from(area.0)].category.0)].amount * i64::from(count)
         });
         Ok(seats.chain(areas).sum())
+    }
+
+    /// The order whose places were taken back. Where a showtime was called off, it is the newest that still has them.
+    fn refunded(&self, showtime: ShowtimeId, places: &Places, told: Option<&Told>) -> Option<OrderId> {
+        if !self.called_off.contains(&showtime) {
+            let Ask::Shard(command) = &told?.ask else { return None };
+            return taken_back(command).map(|(order, _)| order);
+        }
+        let is_it = |order: &Order| {
+            let has_seats = order.accounts.get(&order.currency).is_some_and(|account| account.sold > 0);
+            order.showtime == showtime && has_seats && places.seats.iter().all(|seat| order.places.seats.contains(seat))
+        };
+        self.orders.iter().rfind(|(_, order)| is_it(order)).map(|(id, _)| *id)
     }
 
     fn account(&mut self, order: OrderId, currency: Currency) -> Result<&mut Account, String> {
@@ -68,23 +92,35 @@ impl MoneyAtRest {
         }
         for record in &told.events {
             let showtime = record.showtime.unwrap_or_default();
-            self.event(showtime, &record.event, told).map_err(|what| format!("event {}: {what}", record.sequence))?;
+            self.event(showtime, &record.event, Some(told))
+                .map_err(|what| format!("event {}: {what}", record.sequence))?;
         }
         Ok(())
     }
 
-    fn event(&mut self, showtime: ShowtimeId, event: &Event, told: &Told) -> Result<(), String> {
+    fn event(&mut self, showtime: ShowtimeId, event: &Event, told: Option<&Told>) -> Result<(), String> {
         match event {
+            Event::PricesChanged { prices } => {
+                self.venues.get_mut(&showtime).ok_or("the showtime is unknown")?.1.clone_from(prices);
+            }
+            Event::ShowtimeCanceled { .. } => drop(self.called_off.insert(showtime)),
+            Event::SeatsHeld { hold, .. } => {
+                self.holds.extend(self.venues.get(&showtime).map(|(_, prices)| (*hold, prices.clone())));
+            }
             Event::OrderPlaced { order, places, total, .. } => {
-                let price = self.price(showtime, places)?;
+                let held = told.and_then(ordered).and_then(|hold| self.holds.remove(&hold));
+                let prices =
+                    held.or_else(|| Some(self.venues.get(&showtime)?.1.clone())).ok_or("the showtime is unknown")?;
+                let (currency, accounts) = (total.currency, BTreeMap::new());
+                let fresh = Order { showtime, prices, places: places.clone(), currency, completed: false, accounts };
+                self.orders.insert(*order, fresh);
+                let price = self.price(*order, places)?;
                 if total.amount != price {
                     return Err(format!("{order} costs {}, but its seats {price}", total.amount));
                 }
-                let fresh = Order { currency: total.currency, completed: false, accounts: BTreeMap::new() };
-                self.orders.insert(*order, fresh);
             }
             Event::OrderCompleted { order, places, .. } => {
-                let price = self.price(showtime, places)?;
+                let price = self.price(*order, places)?;
                 let known = self.orders.get_mut(order).ok_or_else(|| format!("nobody placed {order}"))?;
                 if std::mem::replace(&mut known.completed, true) {
                     return Err(format!("{order} completed twice"));
@@ -93,9 +129,8 @@ impl MoneyAtRest {
                 self.account(*order, currency)?.sold += price;
             }
             Event::SeatsReleased { places, .. } => {
-                let Ask::Shard(command) = &told.ask else { return Ok(()) };
-                let Some((order, _)) = taken_back(command) else { return Ok(()) };
-                let price = self.price(showtime, places)?;
+                let Some(order) = self.refunded(showtime, places, told) else { return Ok(()) };
+                let price = self.price(order, places)?;
                 let currency = self.orders.get(&order).map(|order| order.currency).ok_or("nobody placed it")?;
                 let account = self.account(order, currency)?;
                 account.sold -= price;
@@ -108,9 +143,12 @@ impl MoneyAtRest {
                 self.account(*order, amount.currency)?.captured += amount.amount;
             }
             Event::RefundDue { order, amount, .. } => {
-                let by_organiser = matches!(&told.ask, Ask::Shard(command)
+                let by_organiser = matches!(told.map(|told| &told.ask), Some(Ask::Shard(command))
                     if matches!(**command, ShardCommand::RefundOrder(_) | ShardCommand::RefundPart(_)));
+                let is_called_off = self.called_off.contains(&showtime);
                 let account = self.account(*order, amount.currency)?;
+                // Its seats were taken back in the event before.
+                let by_organiser = by_organiser || is_called_off && account.spared < 0;
                 account.due += amount.amount;
                 account.spared += if by_organiser { amount.amount } else { 0 };
             }
@@ -138,6 +176,10 @@ impl MoneyAtRest {
     }
 
     fn entry(&mut self, played: &Played) -> Result<(), String> {
+        for record in &played.due {
+            let booked = self.event(record.showtime.unwrap_or_default(), &record.event, None);
+            booked.map_err(|what| format!("event {}: {what}", record.sequence))?;
+        }
         played.commands.iter().try_for_each(|told| self.command(told))?;
         for (id, order) in self.orders.iter().filter(|(id, _)| id.group() == played.group) {
             for (currency, account) in &order.accounts {
@@ -149,6 +191,17 @@ impl MoneyAtRest {
             }
         }
         Ok(())
+    }
+}
+
+/// The hold of which a command makes an order.
+fn ordered(told: &Told) -> Option<HoldId> {
+    let Ask::Shard(command) = &told.ask else { return None };
+    match &**command {
+        ShardCommand::PlaceOrder(ask) | ShardCommand::PlaceNamedOrder(PlaceNamedOrder { order: ask, .. }) => {
+            Some(ask.hold)
+        }
+        _ => None,
     }
 }
 
@@ -164,6 +217,9 @@ impl Checker for MoneyAtRest {
     fn finish(&mut self, last: &Look) -> Result<(), String> {
         for (id, order) in &self.orders {
             for (currency, account) in &order.accounts {
+                if account.sold > 0 && self.called_off.contains(&order.showtime) {
+                    return Err(format!("{id} is still sold, although its showtime was called off"));
+                }
                 if account.due != 0 || account.captured - account.refunded != account.sold - account.spared {
                     return Err(format!("{id} does not add up at the end: {account:?} of {currency:?}"));
                 }
@@ -175,7 +231,7 @@ impl Checker for MoneyAtRest {
                 let ShardAnswer::Order(Some(view)) = replica.ask(&ShardQuery::Order(id))? else {
                     return Err(format!("node {node} does not know {id}"));
                 };
-                let sold = self.price(view.showtime, &view.places)?;
+                let sold = self.price(id, &view.places)?;
                 let (captured, due, refunded) = (view.captured.amount, view.refund_due.amount, view.refunded.amount);
                 let sold = if order.completed { sold } else { 0 };
                 let there = Account { captured, due, refunded, sold, spared: sold - (captured - due - refunded) };

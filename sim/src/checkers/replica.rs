@@ -90,7 +90,9 @@ fn is_there(answer: &DirectoryAnswer) -> bool {
         DirectoryAnswer::VenueDetails(details) => details.is_some(),
         DirectoryAnswer::Draft(draft) => draft.is_some(),
         DirectoryAnswer::AccessibleHours(hours) => hours.is_some(),
+        DirectoryAnswer::Billing(billing) => billing.is_some(),
         DirectoryAnswer::Events { .. }
+        | DirectoryAnswer::Profiles(_)
         | DirectoryAnswer::Showtimes(_)
         | DirectoryAnswer::Groups(_)
         | DirectoryAnswer::TokenKeys { .. }

@@ -53,7 +53,7 @@ pub(super) fn due(order: &OrderView) -> Vec<Money> {
     std::iter::once(order.refund_due).chain(foreign).filter(|due| due.amount > 0).collect()
 }
 
-async fn order(client: &Client, id: OrderId) -> Option<Box<OrderView>> {
+pub(super) async fn order(client: &Client, id: OrderId) -> Option<Box<OrderView>> {
     loop {
         match client.read(id.group(), ShardQuery::Order(id), true).await {
             Some(ShardAnswer::Order(order)) => return order,

@@ -14,6 +14,7 @@ mod house;
 mod organiser;
 mod registrar;
 mod shop;
+mod storm;
 
 pub use crate::options::market::{Market, Opening};
 pub use buyers::buy;

@@ -1,5 +1,5 @@
 //! Changes the catalogue during the sale: events, venues, users and their roles, token keys, and showtimes that are
-//! called off. None of it is ever sold.
+//! called off. Only those sell anything, for a moment.
 
 use super::{Client, House, Shop, Stage};
 use crate::clock::EPOCH;
@@ -8,10 +8,10 @@ use crate::options::Options;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{
-    ActivateShowtime, ArchiveShowtime, CreateEvent, CreateOrganisation, CreateShowtime, CreateUser, DeleteEvent,
-    DescribeVenue, DirectoryCommand, EventDetails, GrantRole, OrganisationId, Outcome, RevokeRole, Role,
-    RotateTokenKey, Sale, ScheduleShowtime, ShardCommand, Timestamp, UpdateEvent, UpdateOrganisation, UpdateUser,
-    UpdateVenue, UserId,
+    ActivateShowtime, ArchiveShowtime, ChangeProfile, CreateEvent, CreateOrganisation, CreateShowtime, CreateUser,
+    DeleteEvent, DescribeVenue, DirectoryCommand, EventDetails, GrantRole, MoveShowtime, OrganisationId, Outcome,
+    Picture, ProfileOf, PutPicture, RevokeRole, Role, RotateTokenKey, Sale, ScheduleShowtime, ShardCommand, Timestamp,
+    UpdateEvent, UpdateOrganisation, UpdateUser, UpdateVenue, UserId,
 };
 
 /// The most token keys that are added.
@@ -70,6 +70,14 @@ impl Registrar {
                 self.ask(DirectoryCommand::UpdateVenue(ask)).await;
                 let time_zone = (*self.dice.pick(&["Europe/Vienna", "America/Lima"])).to_owned();
                 self.ask(DirectoryCommand::DescribeVenue(DescribeVenue { by: BY, venue, time_zone })).await;
+                let texts = [("address".to_owned(), format!("Street {}", self.dice.within(1..=99)))].into();
+                self.ask(DirectoryCommand::ChangeProfile(ChangeProfile { by: BY, of: ProfileOf::Venue(venue), texts }))
+                    .await;
+                let picture = self.dice.percent(70).then(|| Picture { small: vec![1; 10], large: vec![2; 100] });
+                let ask = PutPicture { organisation, event: self.house.event, picture };
+                if let Some(showtime) = self.house.showtimes.first() {
+                    self.client.shard(showtime.group(), ShardCommand::PutPicture(ask)).await;
+                }
             }
             50..=79 => self.employ(organisation).await,
             // Rarely: every showtime adds a whole layout of seats, and the state is hashed after every entry.
@@ -156,12 +164,19 @@ impl Registrar {
         };
         let showtime = record.showtime;
         let (organisation, seat_map) = (self.house.organisation, self.house.seat_map.clone());
-        let ask = CreateShowtime { showtime, organisation, seat_map, prices, sale, draw_secret };
+        let ask = CreateShowtime { showtime, organisation, seat_map, prices: prices.clone(), sale, draw_secret };
         let created = self.client.shard(showtime.group(), ShardCommand::CreateShowtime(ask)).await;
         tokio::time::sleep(options.think_max).await;
         if matches!(created, Some(Ok(_))) {
             let ask = ActivateShowtime { showtime, expected_version: None };
             self.ask(DirectoryCommand::ActivateShowtime(ask)).await;
+            let (starts_at, reason) = (record.starts_at + vestibule_engine::Millis(900_000), "rain".to_owned());
+            let ask = MoveShowtime { by: BY, showtime, starts_at, reason, may_overlap: false };
+            self.ask(DirectoryCommand::MoveShowtime(ask)).await;
+            // At the end of a run, money that is still due goes back only in the groups that sell.
+            if self.house.showtimes.iter().any(|selling| selling.group() == showtime.group()) {
+                super::storm::play(&self.client, showtime, &prices, &mut self.dice).await;
+            }
         }
         // This is refused as long as the showtime is half-made.
         let ask = ArchiveShowtime { showtime, expected_version: None };

@@ -42,12 +42,21 @@ impl Model {
         let unknown = ShowtimeId::new(GroupId(1), self.showtimes_made + 1);
         let showtimes = self.showtimes.iter().map(|record| record.showtime).chain([unknown]);
         questions.extend(showtimes.flat_map(|id| {
-            [DirectoryQuery::Showtime(id), DirectoryQuery::AccessibleHours(id), DirectoryQuery::Succession(id)]
+            [
+                DirectoryQuery::Showtime(id),
+                DirectoryQuery::AccessibleHours(id),
+                DirectoryQuery::Succession(id),
+                DirectoryQuery::Billing(id),
+            ]
         }));
         questions.extend([0, 1].map(|hours| DirectoryQuery::Overlapping {
             venue: VenueId(1),
             starts: vec![Timestamp(hours * 3_600_000), Timestamp(2 + hours)],
         }));
+        let of = |id| {
+            [ProfileOf::Organisation(OrganisationId(id)), ProfileOf::Venue(VenueId(id)), ProfileOf::Event(EventId(id))]
+        };
+        questions.push(DirectoryQuery::Profiles((0..9).flat_map(of).collect()));
         let drafts = self.drafts.iter().map(|draft| draft.showtime).chain([unknown]);
         questions.extend(drafts.map(DirectoryQuery::Draft));
         for number in 0..9 {
@@ -128,6 +137,17 @@ impl Model {
                 }),
                 successor: self.successors.iter().find(|(old, _)| old == id).map(|(_, new)| *new),
             },
+            DirectoryQuery::Billing(id) => {
+                let moved = self.moves.iter().rfind(|(of, _)| of == id).map(|(_, moved)| moved.clone());
+                DirectoryAnswer::Billing(self.showtimes.iter().find(|record| record.showtime == *id).map(|record| {
+                    let venue = self.venue(record.venue).unwrap().details();
+                    Box::new(Billing { starts_at: record.starts_at, moved, venue })
+                }))
+            }
+            DirectoryQuery::Profiles(wanted) => {
+                let all = wanted.iter().map(|of| (*of, self.profile(*of)));
+                DirectoryAnswer::Profiles(all.filter(|(_, profile)| !profile.is_empty()).collect())
+            }
             DirectoryQuery::Organisations => DirectoryAnswer::Organisations(self.organisations.clone()),
             DirectoryQuery::SeatMap { venue, version } => DirectoryAnswer::SeatMap(self.seat_map(*venue, *version)),
             DirectoryQuery::User(id) => {

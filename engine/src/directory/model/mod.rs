@@ -2,12 +2,13 @@
 //! nothing derived and nothing counted in advance. After every command, replies, events, answers and audit of the
 //! machine must equal those of the model.
 //!
-//! The commands are sorted by topic into [`catalogue`], [`drafts`], [`overlap`], [`people`], [`cluster`] and [`group`]. In tests,
+//! The commands are sorted by topic into [`catalogue`], [`drafts`], [`overlap`], [`amend`], [`people`], [`cluster`] and [`group`]. In tests,
 //! `answers` answers queries, and `random` plays random commands to machine and model side by side.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
 #![cfg_attr(not(test), allow(dead_code, reason = "tests look at the rest of it"))]
 
+mod amend;
 #[cfg(test)]
 mod answers;
 mod catalogue;
@@ -78,6 +79,9 @@ pub struct Model {
     originals: BTreeMap<ShowtimeId, ShowtimeId>,
     /// Showtimes that were replaced, each with the one that took its place.
     successors: Vec<(ShowtimeId, ShowtimeId)>,
+    /// Every move and every change of a profile, the newest last.
+    moves: Vec<(ShowtimeId, Move)>,
+    profile_changes: Vec<ChangeProfile>,
     /// New showtimes get higher numbers than this.
     showtimes_made: u64,
     pub(super) users: Vec<UserRecord>,
@@ -162,6 +166,8 @@ impl Model {
             accessible_hours: BTreeMap::new(),
             originals: BTreeMap::new(),
             successors: Vec::new(),
+            moves: Vec::new(),
+            profile_changes: Vec::new(),
             showtimes_made: 0,
             users: Vec::new(),
             nodes: BTreeMap::new(),
@@ -202,6 +208,7 @@ impl Model {
             Self::execute_people,
             Self::execute_drafts,
             Self::execute_overlap,
+            Self::execute_amend,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))

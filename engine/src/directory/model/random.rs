@@ -394,7 +394,7 @@ fn run(seed: u64, count: u64, tally: &mut Tally) {
 /// Half of the seeds; the halves run side by side. Together they play over 100,000 commands.
 fn half(number: u64) {
     let mut tally = Tally::default();
-    for seed in (number..1_400).step_by(2) {
+    for seed in (number..1_600).step_by(2) {
         let count = match seed {
             0 | 1 => 1_150,
             _ if seed % 20 < 2 => 200,
@@ -419,7 +419,7 @@ fn half(number: u64) {
         .filter(|reason| tally.refused.get(reason).is_none_or(|&count| count < 5))
         .collect();
     assert!(hardly.is_empty(), "hardly refused: {hardly:?} of {:?}", tally.refused);
-    assert_eq!(tally.events.len(), 18, "facts: {:?}", tally.events);
+    assert_eq!(tally.events.len(), 19, "facts: {:?}", tally.events);
     assert!(tally.replayed >= 500 && tally.restarts >= 500 && tally.forgotten >= 50, "{tally:?}");
 }
 

@@ -8,7 +8,8 @@ use crate::precedence::name_of;
 use crate::transcript::{is_told, lines, refusals};
 use std::collections::BTreeMap;
 
-const TRANSCRIPTS: [&str; 6] = [
+const TRANSCRIPTS: [&str; 7] = [
+    include_str!("amend.rs"),
     include_str!("catalogue.rs"),
     include_str!("cluster.rs"),
     include_str!("drafts.rs"),

@@ -89,7 +89,7 @@ impl Shard {
         showtime.release(&removed);
         showtime.hold(&added);
         showtime.change_taken(ask.user, |taken| taken - count(&removed) + count(&added));
-        let total = showtime.price_of(&places);
+        let total = showtime.price_of(ask.hold, &places);
         let hold = self.holds.get_mut(ask.hold.counter()).expect("the caller found the hold");
         (hold.places, hold.total) = (places, total);
         if removed != Places::default() {

@@ -5,6 +5,7 @@ mod await_opening;
 pub(crate) mod begin_payment;
 mod block_seats;
 mod cancel_order;
+pub(crate) mod cancel_showtime;
 mod change_hold;
 mod claim_admission;
 mod count_addresses;
@@ -25,7 +26,9 @@ mod record_refund;
 mod refund_order;
 mod release_hold;
 mod rename_order;
+mod renew_link;
 mod report_presence;
+mod set_prices;
 mod set_queue_message;
 mod size_area;
 mod unblock_seats;
@@ -81,6 +84,10 @@ impl Shard {
             ShardCommand::ExtendSession(ask) => self.extend_session(ask, events),
             ShardCommand::CountAddresses(ask) => self.count_addresses(ask),
             ShardCommand::SizeArea(ask) => self.size_area(ask, events),
+            ShardCommand::CancelShowtime(ask) => self.cancel_showtime(ask, events),
+            ShardCommand::SetPrices(ask) => self.set_prices(ask, events),
+            ShardCommand::RenewLink(ask) => self.renew_link(ask),
+            ShardCommand::PutPicture(ask) => self.put_picture(ask),
         }
     }
 }

@@ -10,6 +10,7 @@ impl Shard {
     pub(crate) fn place_order(&mut self, ask: &PlaceOrder, events: &mut Events) -> Result<Outcome, Refusal> {
         check_email(&ask.email)?;
         let hold = self.hold_of(ask.hold, ask.user)?;
+        self.showtime(hold.showtime)?.must_take_place()?;
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }

@@ -14,6 +14,7 @@ use crate::{
 impl Shard {
     pub(crate) fn open_queue(&mut self, ask: &OpenQueue, events: &mut Events) -> Result<Outcome, Refusal> {
         let showtime = self.showtime(ask.showtime)?;
+        showtime.must_take_place()?;
         let (head, sale) = (&showtime.line.head, showtime.sale());
         let is_closed = head.state == QueueState::Closed;
         match head.state {

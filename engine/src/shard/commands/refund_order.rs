@@ -39,7 +39,7 @@ impl Shard {
         let charged = self.charged(order, &part);
         let price = match ask.part {
             OrderPart::Amount(amount) => amount,
-            _ => self.showtime(order.showtime)?.price_of(&charged),
+            _ => self.showtime(order.showtime)?.price_of(order.hold, &charged),
         };
         let keeps_places = ask.keeps_places || matches!(ask.part, OrderPart::Amount(_));
         let amount = Money { amount: price.amount.min(left), ..price };

@@ -331,6 +331,7 @@ impl Model {
         let (channel, order) = (None, None);
         let hold = ModelHold { showtime, user, ticket, places, channel, held_at: self.now, expires_at, order };
         self.holds.insert(id, hold);
+        self.hold_prices.insert(id, self.shows[&showtime].prices.clone());
         id
     }
 

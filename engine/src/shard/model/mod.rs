@@ -3,11 +3,12 @@
 //! those of the model.
 //!
 //! [`show`] is one showtime in its simplest form, [`layout`] its seats. The commands are sorted by topic into [`group`],
-//! [`sale`], [`line`], [`holds`], [`money`] and [`waitlist`]; [`views`] answers queries.
+//! [`sale`], [`line`], [`holds`], [`money`], [`amend`] and [`waitlist`]; [`views`] answers queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
 #![cfg_attr(not(test), allow(dead_code, reason = "tests look at the rest of it"))]
 
+mod amend;
 mod group;
 mod holds;
 mod inside;
@@ -70,6 +71,12 @@ pub struct Model {
     pub(crate) refunded: BTreeMap<OrderId, Places>,
     /// Buyers' names by order.
     names: BTreeMap<OrderId, String>,
+    /// The prices of every hold that was ever made.
+    pub(crate) hold_prices: BTreeMap<HoldId, Vec<Money>>,
+    /// An order for each link that was replaced.
+    renewed_links: Vec<OrderId>,
+    /// The last word on the picture of each event.
+    pub(crate) pictures: Vec<PutPicture>,
     /// Buyers of holds that have ended since level 2.
     pub(crate) past_holders: BTreeMap<HoldId, Holder>,
     /// Places that buyers keep although they were refunded: the seats, and the number of places in each area.
@@ -119,6 +126,7 @@ enum ModelDue {
     Admission(ShowtimeId),
     Offers(ShowtimeId),
     Resumption(ShowtimeId),
+    Repayment(ShowtimeId),
 }
 
 /// How many seats and places these are.
@@ -165,6 +173,9 @@ impl Model {
             older_payments: Vec::new(),
             refunded: BTreeMap::new(),
             names: BTreeMap::new(),
+            hold_prices: BTreeMap::new(),
+            renewed_links: Vec::new(),
+            pictures: Vec::new(),
             gifts: BTreeMap::new(),
             past_holders: BTreeMap::new(),
             under_way: BTreeMap::new(),
@@ -268,6 +279,8 @@ impl Model {
             }
             dues.extend(show.step_at().map(|at| (at, ModelDue::Admission(id))));
             dues.extend(show.offers_due.map(|at| (at, ModelDue::Offers(id))));
+            let repaying = show.called_off.as_ref().filter(|called_off| !called_off.left.is_empty());
+            dues.extend(repaying.map(|called_off| (called_off.step_at, ModelDue::Repayment(id))));
         }
         for (&id, hold) in &self.holds {
             dues.push((hold.expires_at, hold.order.map_or(ModelDue::Hold(id), ModelDue::Order)));
@@ -309,6 +322,7 @@ impl Model {
                 ModelDue::Admission(id) if self.shows[&id].state == QueueState::Closed => self.end_waiting(id),
                 ModelDue::Admission(id) => self.admit(id),
                 ModelDue::Offers(id) => self.show_mut(id).offers_due = None,
+                ModelDue::Repayment(id) => self.repay_some(id),
                 ModelDue::Resumption(id) => {
                     let now = self.now;
                     self.show_mut(id).still_since = None;
@@ -330,6 +344,7 @@ impl Model {
             Self::execute_waitlist,
             Self::execute_inside,
             Self::execute_late,
+            Self::execute_amend,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))

@@ -138,6 +138,7 @@ impl Model {
     pub(super) fn order(&mut self, ask: &PlaceOrder) -> Result<Outcome, Refusal> {
         check_address(&ask.email)?;
         let hold = self.hold_of(ask.hold, ask.user)?;
+        self.must_take_place(hold.showtime)?;
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }
@@ -150,7 +151,8 @@ impl Model {
         }
         let id = OrderId::new(self.group, self.orders.len() as u64 + 1);
         let nothing = Money { amount: 0, currency: show.created.prices[0].currency };
-        let (pay_by, total) = (self.now + show.sale.payment_ttl, show.price(&hold.places));
+        let (pay_by, total) =
+            (self.now + show.sale.payment_ttl, show.price(&hold.places, &self.hold_prices[&ask.hold]));
         let order = OrderView {
             order: id,
             hold: ask.hold,
@@ -322,7 +324,8 @@ impl Model {
         let is_right = ask.amount == order.total;
         let is_lost = !matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
         let is_refunded = order.places.seats.is_empty() && order.places.areas.is_empty();
-        let is_free = !is_refunded && self.is_all_free(&order);
+        let is_off = self.must_take_place(showtime).is_err();
+        let is_free = !is_refunded && !is_off && self.is_all_free(&order);
         let has_room = self.may_have_more(&order);
         let is_allowed = has_room && self.check_mailbox(showtime, &order.email, &order.places).is_ok();
         let rebooks = is_lost && is_free && is_allowed;
@@ -362,6 +365,7 @@ impl Model {
                 _ if !is_right => "the amount is not that of the order",
                 _ if !is_lost => "the order was paid already",
                 _ if is_refunded => "the order was refunded",
+                _ if is_off => "the show is cancelled",
                 _ if !is_free => "the seats were gone",
                 _ if !has_room => "the buyer has as many seats as the sale allows",
                 _ => "the address has as many seats as the sale allows",
@@ -480,7 +484,7 @@ impl Model {
             *count = (*count).min(there - gifts.1.get(area).copied().unwrap_or(0));
         }
         paid_for.areas.retain(|of| of.1 > 0);
-        let mut amount = self.shows[&showtime].price(&paid_for);
+        let mut amount = self.shows[&showtime].price(&paid_for, &self.hold_prices[&order.hold]);
         let mut is_too_much = false;
         let mut keeps_places = keeps_places;
         if let OrderPart::Amount(money) = part {

@@ -225,6 +225,7 @@ impl Model {
     }
 
     pub(super) fn open_now(&mut self, id: ShowtimeId) -> Result<Outcome, Refusal> {
+        self.must_take_place(id)?;
         let show = self.show(id)?;
         if show.is_ahead() {
             if show.awaits_beacon {

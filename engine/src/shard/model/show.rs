@@ -72,6 +72,10 @@ pub(super) struct ModelBlock {
 #[derive(Debug, Clone)]
 pub(crate) struct Show {
     pub(super) created: CreateShowtime,
+    /// Those for new holds, and those before each change.
+    pub(crate) prices: Vec<Money>,
+    pub(super) earlier_prices: Vec<EarlierPrices>,
+    pub(super) called_off: Option<super::amend::ModelCancellation>,
     pub(crate) layout: Layout,
     pub(crate) sale: Sale,
     pub(crate) state: QueueState,
@@ -145,6 +149,9 @@ impl Show {
     pub(super) fn new(created: &CreateShowtime, level: Level) -> Self {
         Self {
             created: created.clone(),
+            prices: created.prices.clone(),
+            earlier_prices: Vec::new(),
+            called_off: None,
             layout: Layout::new(&created.seat_map, level >= 2),
             sale: created.sale.clone(),
             state: QueueState::Scheduled,
@@ -233,13 +240,11 @@ impl Show {
     }
 
     /// The price of these places.
-    pub(super) fn price(&self, places: &Places) -> Money {
+    pub(super) fn price(&self, places: &Places, prices: &[Money]) -> Money {
         let map = &self.created.seat_map;
         let seats = places.seats.iter().map(|seat| (self.layout.spots[seat.0 as usize].category, 1));
         let areas = places.areas.iter().map(|&(area, count)| (map.areas[usize::from(area.0)].category.0, count));
-        let sum = seats
-            .chain(areas)
-            .map(|(category, count)| self.created.prices[usize::from(category)].amount * i64::from(count));
+        let sum = seats.chain(areas).map(|(category, count)| prices[usize::from(category)].amount * i64::from(count));
         Money { amount: sum.sum(), currency: self.created.prices[0].currency }
     }
 

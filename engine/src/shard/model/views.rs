@@ -53,7 +53,7 @@ impl Model {
             showtime: hold.showtime,
             user: hold.user,
             places: hold.places.clone(),
-            total: self.shows[&hold.showtime].price(&hold.places),
+            total: self.shows[&hold.showtime].price(&hold.places, &self.hold_prices[&id]),
             expires_at: hold.expires_at,
             order: hold.order,
         }
@@ -244,7 +244,7 @@ impl Model {
             });
             seats + areas.sum::<u32>()
         };
-        let categories = map.categories.iter().zip(&show.created.prices).zip(0..);
+        let categories = map.categories.iter().zip(&show.prices).zip(0..);
         let counts = categories.map(|((category, price), number)| CategoryCounts {
             category: CategoryId(number),
             name: category.name.clone(),
@@ -287,7 +287,7 @@ impl Model {
         let show = &self.shows[&id];
         let money = |amount| Money { amount, currency: show.created.prices[0].currency };
         let categories = self.category_counts(id);
-        let revenue = categories.iter().map(|category| money(category.price.amount * i64::from(category.sold)));
+        let revenue = (0..categories.len()).map(|category| money(self.revenue(id, category)));
         let orders = || self.orders.iter().filter(|order| order.showtime == id);
         let sum = |of: fn(&OrderView) -> Money| money(orders().map(|order| of(order).amount).sum());
         let mut by_state = BTreeMap::new();

@@ -10,7 +10,8 @@ use crate::precedence::name_of;
 use crate::transcript::{MARK, is_told, lines, refusals};
 use std::collections::BTreeSet;
 
-const TRANSCRIPTS: [&str; 13] = [
+const TRANSCRIPTS: [&str; 14] = [
+    include_str!("amend.rs"),
     include_str!("admission.rs"),
     include_str!("best.rs"),
     include_str!("drawing.rs"),

@@ -5,6 +5,7 @@
 //! compared with all its rows.
 
 mod admission;
+mod amend;
 mod audits;
 mod best;
 mod best_oracle;
@@ -335,6 +336,24 @@ impl World {
                     format!("day {} {channel} returned {}", back.day, back.amount.amount)
                 };
                 sales.sold.iter().map(of).chain(sales.returned.iter().map(back)).collect::<Vec<_>>().join(", ")
+            }
+            "revenue" => {
+                let ShardAnswer::Report(Some(report)) = self.shard.query(&ShardQuery::Report(showtime)) else {
+                    panic!()
+                };
+                let query = ShardQuery::Takings { showtime, days: vec![Timestamp(0)] };
+                let ShardAnswer::Takings(Some((_, worth))) = self.shard.query(&query) else { panic!() };
+                let amounts = |all: &[Money]| all.iter().map(|money| money.amount).collect::<Vec<_>>();
+                format!("{:?}, of the day {:?}", amounts(&report.revenue), amounts(&worth))
+            }
+            "repayment" => {
+                let ShardAnswer::Repayment(Some(found)) = self.shard.query(&ShardQuery::Repayment(showtime)) else {
+                    panic!()
+                };
+                let Repayment { waiting, under_way, refunded, returned, outstanding, failures, .. } = *found;
+                let failed: Vec<_> = failures.iter().map(|(order, _)| order.counter()).collect();
+                let money = format!("{} back, {} to go", returned.amount, outstanding.amount);
+                format!("{waiting} wait, {under_way} under way, {failed:?} failed, {refunded} refunded, {money}")
             }
             "underway" => {
                 let query = ShardQuery::PaymentsUnderWay { after: None, limit: 100 };

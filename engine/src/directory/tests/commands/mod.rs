@@ -23,6 +23,7 @@ macro_rules! row {
     };
 }
 
+mod amend;
 mod any;
 mod catalogue;
 mod cluster;
@@ -60,7 +61,14 @@ type DirectoryRow = Row<Directory, DirectoryCommand>;
 
 /// Every command by its name, in the order of [`DirectoryCommand`].
 pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
-    let topics = [group::entries(), cluster::entries(), catalogue::entries(), showtimes::entries(), people::entries()];
+    let topics = [
+        group::entries(),
+        cluster::entries(),
+        catalogue::entries(),
+        showtimes::entries(),
+        people::entries(),
+        amend::entries(),
+    ];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });
 

@@ -203,6 +203,13 @@ fn activate_showtime_entry() -> Entry {
                 }),
             ),
             (
+                389,
+                DirectoryCommand::ActivateShowtime(ActivateShowtime {
+                    showtime: ShowtimeId::new(GroupId(1), 3),
+                    expected_version: None,
+                }),
+            ),
+            (
                 303,
                 DirectoryCommand::ActivateShowtime(ActivateShowtime {
                     showtime: ShowtimeId::new(GroupId(2), 8),

@@ -20,6 +20,7 @@ macro_rules! row {
     };
 }
 
+mod amend;
 pub(super) mod any;
 mod group;
 mod holds;
@@ -84,7 +85,8 @@ const ORDER: OrderId = OrderId::new(GROUP, 1);
 
 /// Every command by its name, in the order of [`ShardCommand`].
 pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
-    let topics = [group::entries(), sale::entries(), line::entries(), holds::entries(), money::entries()];
+    let topics =
+        [group::entries(), sale::entries(), line::entries(), holds::entries(), money::entries(), amend::entries()];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });
 

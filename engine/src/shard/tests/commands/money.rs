@@ -40,6 +40,10 @@ fn place_order() -> Entry {
                 row!(PlaceOrder, "HoldGone", "5s ann release h1", |_ask| {}),
                 apart(row!(PlaceOrder, "HoldHasOrder", "5s ann order h1", |_ask| {}), &["HoldGone", "AtCapacity"]),
                 prepared(row!(PlaceOrder, "AtCapacity", |_ask| {}), order_often),
+                apart(
+                    row!(PlaceOrder, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
+                    &["HoldHasOrder", "AtCapacity"],
+                ),
                 // Eve has ordered two.
                 apart(
                     row!(PlaceOrder, "AddressLimit", "5s org addresses count; 5s org update perbuyer=2", |ask| {
@@ -87,6 +91,10 @@ fn place_named_order() -> Entry {
                 row!(PlaceNamedOrder, "HoldGone", "5s ann release h1", |_ask| {}),
                 apart(row!(PlaceNamedOrder, "HoldHasOrder", "5s ann order h1", |_ask| {}), &["HoldGone", "AtCapacity"]),
                 prepared(row!(PlaceNamedOrder, "AtCapacity", |_ask| {}), order_often),
+                apart(
+                    row!(PlaceNamedOrder, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
+                    &["HoldHasOrder", "AtCapacity"],
+                ),
                 apart(
                     row!(PlaceNamedOrder, "AddressLimit", "5s org addresses count; 5s org update perbuyer=2", |ask| {
                         ask.order.email = "eve@example.org".into()

@@ -131,6 +131,10 @@ fn open_queue() -> Entry {
         refused: |_| {
             vec![
                 row!(OpenQueue, "NoSuchShowtime", |ask| ask.showtime = another()),
+                apart(
+                    row!(OpenQueue, "ShowtimeCanceled", "5s org calloff Storm showtime=2", |_ask| {}),
+                    &["BeaconMissing", "DrawAnnounced"],
+                ),
                 row!(OpenQueue, "WrongQueueState", "5s org close showtime=2", |_ask| {}),
                 // Once the line is closed, the randomness stays missing for good.
                 prepared(row!(OpenQueue, "BeaconMissing", |_ask| {}), |world| {

@@ -32,7 +32,7 @@ kinds! {
     NoSuchEntry NoSuchSink AlreadyExists SaleRejects NoLine NoWaitlist WrongQueueState BeaconMissing NotCalledYet TicketOver NotAdmitted TooManySeats
     BuyerLimit SeatsUnavailable LeavesOrphan NoSeatsFit AreaFull SeatsFit HoldHasOrder HoldTotalReached WrongOrderState
     PaymentIdReused MoreThanDue AtCapacity SinkLapsed QueueFull HoldIsOffer PaymentInProgress
-    SessionTotalReached AddressLimit DrawAnnounced;
+    SessionTotalReached AddressLimit DrawAnnounced ShowtimeCanceled;
     elsewhere: NoSuchOrganisation NoSuchVenue NoSuchEvent NoSuchUser NoSuchNode NoSuchGroup VersionMismatch NoGroups
     InUse TooFewNodes NoSuchSignIn VenueTaken
 }
@@ -46,8 +46,8 @@ kinds! {
     OrderCompleted OrderCanceled OrderExpired PaymentSucceeded PaymentFailed RefundDue PaymentRefunded RefundFailed
     WaitlistJoined WaitlistOffered WaitlistAccepted WaitlistExpired WaitlistLeft LimitsChanged SinkLapsed HoldChanged
     EntrantsFixed QueueReturned QueueRecalled DeadlinesMoved AdmissionExtended QueueScheduled
-    CallsUndone AreaSized;
+    CallsUndone AreaSized ShowtimeCanceled PricesChanged;
     elsewhere: GroupsChanged OrganisationCreated VenueCreated EventCreated EventUpdated EventDeleted ShowtimeScheduled
     ShowtimeActivated TokenKeysInstalled OrganisationUpdated VenueUpdated UserCreated UserUpdated NodeChanged
-    PlacementChanged ShowtimeArchived
+    PlacementChanged ShowtimeArchived ShowtimeMoved
 }

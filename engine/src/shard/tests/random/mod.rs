@@ -146,6 +146,8 @@ impl Pair {
             ask(ShardQuery::Seats(showtime), ShardAnswer::Seats(seats))?;
             let report = Some(Box::new(model.report(showtime)));
             ask(ShardQuery::Report(showtime), ShardAnswer::Report(report))?;
+            let particulars = Some(Box::new(model.particulars(showtime)));
+            ask(ShardQuery::Particulars(showtime), ShardAnswer::Particulars(particulars))?;
             ask(ShardQuery::Draw(showtime), ShardAnswer::Draw(Some(model.draw_view(showtime))))?;
             ask(ShardQuery::Entrants(showtime), ShardAnswer::Entrants(show.fixed()))?;
             let views = model.ticket_views(showtime);
@@ -199,7 +201,11 @@ impl Pair {
             let wanted = Box::new(model.belongings(user));
             ask(ShardQuery::Belongings(user), ShardAnswer::Belongings(wanted))?;
         }
+        for PutPicture { organisation, event, picture } in &model.pictures {
+            ask(ShardQuery::Picture(*organisation, *event), ShardAnswer::Picture(picture.clone().map(Into::into)))?;
+        }
         for wanted in &model.orders {
+            ask(ShardQuery::Link(wanted.order), ShardAnswer::Link(Some(model.link_of(wanted.order))))?;
             ask(ShardQuery::Order(wanted.order), ShardAnswer::Order(Some(Box::new(wanted.clone()))))?;
             ask(ShardQuery::Bought(wanted.order), ShardAnswer::Bought(Some(Box::new(model.bought(wanted)))))?;
         }

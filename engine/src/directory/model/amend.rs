@@ -1,0 +1,69 @@
+//! Other starts, and profiles.
+
+use super::{Model, check_len, check_typed};
+use crate::*;
+
+impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_amend(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
+        let result = match command {
+            DirectoryCommand::MoveShowtime(ask) => self.move_showtime(ask),
+            DirectoryCommand::ChangeProfile(ask) => self.change_profile(ask),
+            _ => return Ok(None),
+        };
+        result.map(Some)
+    }
+
+    fn move_showtime(&mut self, ask: &MoveShowtime) -> Result<Outcome, Refusal> {
+        check_typed(self.level, "reason", &ask.reason, 0, 200)?;
+        let at = self.showtimes.iter().position(|record| record.showtime == ask.showtime);
+        let at = at.ok_or(Refusal::NoSuchShowtime)?;
+        let before = self.showtimes[at].clone();
+        let mut others = self.at_that_time(before.venue, &[ask.starts_at]);
+        others.retain(|other| *other != before && !ask.may_overlap && before.starts_at != ask.starts_at);
+        if !others.is_empty() {
+            return Err(Refusal::VenueTaken);
+        }
+        if before.state != ShowtimeState::Active {
+            return Err(Refusal::InUse);
+        }
+        if before.starts_at != ask.starts_at {
+            self.showtimes[at].starts_at = ask.starts_at;
+            self.showtimes[at].version += 1;
+            self.moves.push((ask.showtime, Move { from: before.starts_at, at: self.now, reason: ask.reason.clone() }));
+            self.tell(Event::ShowtimeMoved { showtime: ask.showtime, event: before.event });
+        }
+        Ok(Outcome::ShowtimeStored { showtime: Box::new(self.showtimes[at].clone()) })
+    }
+
+    fn change_profile(&mut self, ask: &ChangeProfile) -> Result<Outcome, Refusal> {
+        for (name, text) in &ask.texts {
+            check_len("texts", name, 1, 40)?;
+            check_typed(self.level, name, text, 0, 1_000)?;
+        }
+        match ask.of {
+            ProfileOf::Organisation(id) => drop(self.organisation(id)?),
+            ProfileOf::Venue(id) if !(1..=self.venues.len() as u64).contains(&id.0) => {
+                return Err(Refusal::NoSuchVenue);
+            }
+            ProfileOf::Event(id) if !self.events.contains_key(&id) => return Err(Refusal::NoSuchEvent),
+            _ => {}
+        }
+        self.profile_changes.push(ask.clone());
+        if self.profile(ask.of).len() > 16 {
+            self.profile_changes.pop();
+            return Err(Refusal::AtCapacity { what: "texts of a profile".into() });
+        }
+        Ok(Outcome::Done)
+    }
+
+    /// What all changes of a profile come to.
+    pub(super) fn profile(&self, of: ProfileOf) -> Profile {
+        let is_deleted = matches!(of, ProfileOf::Event(id) if !self.events.contains_key(&id));
+        let changes = self.profile_changes.iter().filter(|change| change.of == of && !is_deleted);
+        let mut profile = Profile::new();
+        changes.for_each(|change| profile.extend(change.texts.clone()));
+        profile.retain(|_, text| !text.is_empty());
+        profile
+    }
+}

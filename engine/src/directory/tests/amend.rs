@@ -1,0 +1,43 @@
+//! Showtimes that move, and what is told of organisations, venues and events.
+
+use super::script::check;
+use expect_test::expect;
+
+#[test]
+fn a_showtime_moves_to_where_its_venue_is_free() {
+    check(expect![[r#"
+        0s raise 3                                       => done
+        0s found Opera                                   => org1
+        0s groups 1                                      => done
+        0s build org1                                    => venue1 map 1
+        0s announce org1 title=Aida                      => event1 v1
+        0s schedule event1 venue1 price=1 starts=100000s => g1/1 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s schedule event1 venue1 price=1 starts=200000s => g1/2 of event1 in venue1 as of 1, secret 1, provisioning v1
+        0s move g1/1 to=300000s                          => refused: it is still in use
+        0s activate g1/1                                 => g1/1 of event1 in venue1 as of 1, secret 1, active v2
+        0s move g1/9 to=300000s                          => refused: there is no such showtime
+        0s move g1/1 to=300000s why=x*201                => refused: reason is out of bounds: 201 characters are not between 0 and 200
+        0s move g1/1 to=100900s                          => g1/1 of event1 in venue1 as of 1, secret 1, active v3
+        0s move g1/1 to=100900s                          => g1/1 of event1 in venue1 as of 1, secret 1, active v3
+        0s move g1/1 to=200900s                          => refused: the venue has another show at that time
+        0s move g1/1 to=200900s beside=yes               => g1/1 of event1 in venue1 as of 1, secret 1, active v4
+        0s show overlapping venue1 at=100000s            => none
+    "#]]);
+}
+
+#[test]
+fn a_profile_is_bounded_and_ends_with_its_event() {
+    check(expect![[r#"
+        0s raise 3                     => done
+        0s found Opera                 => org1
+        0s announce org1 title=Aida    => event1 v1
+        0s tell org2 text=a            => refused: there is no such organisation
+        0s tell venue1 text=a          => refused: there is no such venue
+        0s tell org1 text=x*1001       => refused: t0 is out of bounds: 1001 characters are not between 0 and 1000
+        0s tell org1 text=é*1000       => done
+        0s tell event1 text=a count=16 => done
+        0s tell event1 text=a count=17 => refused: texts of a profile are at their bound
+        0s delete event1               => done
+        0s tell event1 text=a          => refused: there is no such event
+    "#]]);
+}

@@ -1,0 +1,22 @@
+//! `RenewLink`: replaces the link to the tickets of an order.
+
+use crate::shard::Shard;
+use crate::{LINK_RENEWALS_MAX, OrderId, Outcome, Refusal, RenewLink};
+
+impl Shard {
+    pub(crate) fn renew_link(&mut self, ask: &RenewLink) -> Result<Outcome, Refusal> {
+        let before = self.link_of(ask.order)?;
+        if before >= LINK_RENEWALS_MAX {
+            return Err(Refusal::AtCapacity { what: "links of the order".into() });
+        }
+
+        self.links.remove(ask.order.counter());
+        self.links.insert(ask.order.counter(), before + 1);
+        Ok(Outcome::Stored { version: u64::from(before + 1) })
+    }
+
+    /// The generation of the link that opens an order.
+    pub(crate) fn link_of(&self, order: OrderId) -> Result<u8, Refusal> {
+        self.order(order).map(|_| self.links.get(order.counter()).copied().unwrap_or(0))
+    }
+}

@@ -1,0 +1,33 @@
+//! `SetPrices`: changes prices while a showtime sells.
+
+use super::create_showtime::{check_each_price, check_prices};
+use crate::group_state::Events;
+use crate::shard::Shard;
+use crate::{EarlierPrices, Event, Money, Outcome, PRICE_CHANGES_MAX, Refusal, SetPrices};
+
+impl Shard {
+    pub(crate) fn set_prices(&mut self, ask: &SetPrices, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_each_price(&ask.prices.iter().flatten().copied().collect::<Vec<_>>())?;
+        let showtime = self.showtime(ask.showtime)?;
+        let (before, nothing) = (showtime.prices().to_vec(), showtime.no_money());
+        let kept = before.iter().chain(std::iter::repeat(&nothing));
+        let prices: Vec<Money> = ask.prices.iter().zip(kept).map(|(new, old)| new.unwrap_or(*old)).collect();
+        if prices.iter().any(|price| price.currency != nothing.currency) {
+            return Err(Refusal::out_of_bounds("prices", format!("the showtime sells in {}", nothing.currency)));
+        }
+        check_prices(&showtime.seat_map, &prices)?;
+        showtime.must_take_place()?;
+        if prices == before {
+            return Ok(Outcome::Done);
+        }
+        let mut earlier = showtime.earlier_prices().to_vec();
+        if earlier.len() >= PRICE_CHANGES_MAX {
+            return Err(Refusal::AtCapacity { what: "changes of prices".into() });
+        }
+
+        earlier.push(EarlierPrices { last_hold: self.counters.hold, prices: before });
+        self.showtime_mut(ask.showtime).set_prices(prices.clone(), earlier);
+        events.push(ask.showtime, Event::PricesChanged { prices });
+        Ok(Outcome::Done)
+    }
+}

@@ -1,0 +1,89 @@
+//! `PutPicture`: the pictures of events, within their quotas.
+
+use super::Shard;
+use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
+use crate::{EventId, OrganisationId, Outcome, PICTURE_LEN_MAX, Picture, PutPicture, Refusal};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+/// One row for each picture.
+pub(super) const TABLE_PICTURES: u8 = 0x3b;
+/// What a picture counts for at least, so that the quotas bound their number too.
+const COUNTS_FOR_MIN: usize = 1 << 10;
+
+type Key = (OrganisationId, EventId);
+
+/// The pictures of a group.
+#[derive(Debug, Default)]
+pub(super) struct Pictures {
+    all: BTreeMap<Key, Arc<Picture>>,
+    /// What they count for together. Derived.
+    taken: usize,
+    dirty: BTreeSet<Key>,
+}
+
+fn counts_for(picture: &Picture) -> usize {
+    picture.size().max(COUNTS_FOR_MIN)
+}
+
+impl Pictures {
+    pub(super) fn get(&self, house: OrganisationId, event: EventId) -> Option<&Arc<Picture>> {
+        self.all.get(&(house, event))
+    }
+
+    fn taken_by(&self, house: OrganisationId) -> usize {
+        self.all.range((house, EventId(0))..=(house, EventId(u64::MAX))).map(|(_, picture)| counts_for(picture)).sum()
+    }
+
+    fn put(&mut self, key: Key, picture: Option<Picture>) {
+        self.taken -= self.all.remove(&key).map_or(0, |before| counts_for(&before));
+        if let Some(picture) = picture {
+            self.taken += counts_for(&picture);
+            self.all.insert(key, Arc::new(picture));
+        }
+    }
+
+    fn write(&self, key: Key, rows: &mut RowWriter) {
+        let row = row_key(TABLE_PICTURES, &[key.0.0, key.1.0]);
+        match self.all.get(&key) {
+            Some(picture) => rows.put(row, row_value(&**picture)),
+            None => rows.remove(row),
+        }
+    }
+
+    pub(super) fn write_all(&self, rows: &mut RowWriter) {
+        self.all.keys().for_each(|&key| self.write(key, rows));
+    }
+
+    pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
+        std::mem::take(&mut self.dirty).into_iter().for_each(|key| self.write(key, rows));
+    }
+
+    pub(super) fn load(&mut self, row: &Row) -> Result<(), CorruptRow> {
+        let [house, event] = row.key_parts()?;
+        self.put((OrganisationId(house), EventId(event)), Some(row.decode()?));
+        Ok(())
+    }
+}
+
+impl Shard {
+    pub(super) fn put_picture(&mut self, ask: &PutPicture) -> Result<Outcome, Refusal> {
+        if let Some(size) = ask.picture.as_ref().map(Picture::size).filter(|size| *size > PICTURE_LEN_MAX) {
+            return Err(Refusal::out_of_bounds("picture", format!("{size} bytes are more than {PICTURE_LEN_MAX}")));
+        }
+        let (pictures, bounds) = (&self.pictures, &self.state.bounds);
+        let before = pictures.get(ask.organisation, ask.event).map_or(0, |picture| counts_for(picture));
+        let more = ask.picture.as_ref().map_or(0, counts_for).saturating_sub(before);
+        if more > 0 && pictures.taken_by(ask.organisation) + more > bounds.house_pictures_len_max {
+            return Err(Refusal::AtCapacity { what: "pictures of the organisation".into() });
+        }
+        if more > 0 && pictures.taken + more > bounds.pictures_len_max {
+            return Err(Refusal::AtCapacity { what: "pictures".into() });
+        }
+
+        let key = (ask.organisation, ask.event);
+        self.pictures.put(key, ask.picture.clone());
+        self.pictures.dirty.insert(key);
+        Ok(Outcome::Done)
+    }
+}

@@ -1,0 +1,56 @@
+//! What places cost. A hold has the prices of when it was made. Holds are numbered in that order, so a showtime keeps only
+//! its earlier prices, each list with the number of the last hold that had it.
+
+use super::check_prices;
+use super::showtime::Showtime;
+use crate::{CategoryId, EarlierPrices, HoldId, Money, Particulars, Places, SeatState};
+
+impl Showtime {
+    pub(crate) fn earlier_prices(&self) -> &[EarlierPrices] {
+        self.earlier_prices.as_ref().map_or(&[], Vec::as_slice)
+    }
+
+    /// The prices of a hold, and of its order.
+    pub(crate) fn prices_of(&self, hold: HoldId) -> &[Money] {
+        EarlierPrices::of(self.earlier_prices(), hold).unwrap_or(self.prices())
+    }
+
+    /// The category of each seat, and of each area with the number of places there.
+    pub(crate) fn categories_of(&self, places: &Places) -> impl Iterator<Item = (CategoryId, u32)> {
+        let seats = places.seats.iter().map(|&seat| (CategoryId(self.seats.category(seat) as u16), 1));
+        seats
+            .chain(places.areas.iter().map(|&(area, count)| (self.seat_map.areas[usize::from(area.0)].category, count)))
+    }
+
+    /// The price of these seats and places in a hold. Damaged rows may list any number of places. So the sum saturates,
+    /// and the check of the total finds the damage.
+    pub(crate) fn price_of(&self, hold: HoldId, places: &Places) -> Money {
+        let (prices, mut total) = (self.prices_of(hold), self.no_money());
+        for (category, count) in self.categories_of(places) {
+            let price = prices[usize::from(category.0)].amount;
+            total.amount = total.amount.saturating_add(price.saturating_mul(i64::from(count)));
+        }
+        total
+    }
+
+    pub(super) fn particulars(&self) -> Particulars {
+        let mut counts = self.seats.counts.iter();
+        Particulars {
+            prices: self.prices().to_vec(),
+            earlier: self.earlier_prices().to_vec(),
+            cancellation: self.called_off.as_ref().map(|called_off| called_off.cancellation.clone()),
+            is_sold_out: counts.all(|counts| counts.of(SeatState::Available) == 0 && counts.of(SeatState::Held) == 0),
+            updated_at: self.updated_at,
+        }
+    }
+
+    /// Checks earlier prices that were loaded.
+    pub(super) fn check_earlier_prices(&self) -> Result<(), String> {
+        let earlier = self.earlier_prices();
+        let fits = |list: &EarlierPrices| check_prices(&self.seat_map, &list.prices).is_ok();
+        if earlier.iter().all(fits) && earlier.is_sorted_by_key(|list| list.last_hold) {
+            return Ok(());
+        }
+        Err("the earlier prices do not match the seat map, or are out of order".into())
+    }
+}

@@ -1,0 +1,63 @@
+//! A small sale that is corrected and then called off: prices change between its orders, and all money has to go back.
+
+use super::Client;
+use super::closing::{due, order};
+use crate::dice::Dice;
+use vestibule_engine::{
+    CancelShowtime, HoldSeats, Method, Money, OpenQueue, OrderId, OrderState, Outcome, PaymentId, PaymentOutcome,
+    PlaceOrder, RecordPayment, RecordRefund, RenewLink, SalePatch, SeatChoice, SeatId, SetPrices, ShardCommand,
+    ShowtimeId, UpdateSale, UserId,
+};
+
+/// Buyers whom no other client plays.
+const FIRST_BUYER: u128 = 900_000;
+
+/// Plays it in a showtime that has just been made, with these prices.
+pub(super) async fn play(client: &Client, showtime: ShowtimeId, prices: &[Money], dice: &mut Dice) {
+    let ask = async |command| client.shard(showtime.group(), command).await?.ok();
+    let patch = SalePatch { method: Some(Method::Passthrough), ..SalePatch::default() };
+    ask(ShardCommand::UpdateSale(UpdateSale { showtime, patch })).await;
+    ask(ShardCommand::OpenQueue(OpenQueue { showtime })).await;
+    let mut orders = Vec::new();
+    for seat in 0..3 {
+        let (user, choice) = (UserId(FIRST_BUYER + u128::from(seat)), SeatChoice::Named(vec![SeatId(seat)]));
+        let held =
+            ask(ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket: None, channel: None, choice })).await;
+        let Some(Outcome::Held { hold }) = held else { continue };
+        let dearer =
+            prices.iter().map(|price| Some(Money { amount: price.amount + 7 * i64::from(seat + 1), ..*price }));
+        ask(ShardCommand::SetPrices(SetPrices { showtime, prices: dearer.collect() })).await;
+        let place = PlaceOrder { hold: hold.hold, user, email: "ann@example.org".to_owned() };
+        let Some(Outcome::Ordered { order }) = ask(ShardCommand::PlaceOrder(place)).await else { continue };
+        orders.push(order.order);
+        if dice.percent(70) {
+            let (payment, outcome) = (PaymentId(dice.number()), PaymentOutcome::Succeeded);
+            let paid = RecordPayment { order: order.order, payment, outcome, amount: order.total };
+            ask(ShardCommand::RecordPayment(paid)).await;
+            ask(ShardCommand::RenewLink(RenewLink { order: order.order })).await;
+        }
+    }
+    let cancel = ShardCommand::CancelShowtime(CancelShowtime { showtime, reason: "a storm".to_owned() });
+    // A group of an older level refuses it.
+    if matches!(client.shard(showtime.group(), cancel).await, Some(Ok(_))) {
+        for id in orders {
+            pay_back(client, id, dice).await;
+        }
+    }
+}
+
+async fn pay_back(client: &Client, id: OrderId, dice: &mut Dice) {
+    while let Some(found) = order(client, id).await {
+        let is_live = matches!(found.state, OrderState::PendingPayment | OrderState::Completed);
+        match due(&found).first() {
+            Some(&amount) => {
+                let (refund, outcome) = (PaymentId(dice.number()), PaymentOutcome::Succeeded);
+                let ask = ShardCommand::RecordRefund(RecordRefund { order: id, refund, outcome, amount });
+                client.shard(id.group(), ask).await;
+            }
+            None if !is_live => return,
+            None => {}
+        }
+        tokio::time::sleep(dice.millis(20..=100)).await;
+    }
+}
