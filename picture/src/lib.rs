@@ -1,0 +1,178 @@
+//! Pictures of shows. A file is known by its content, decoded within limits, and written anew as JPEG in two sizes. So nothing
+//! of the file but its pixels is ever served: no script, no place where a photo was taken.
+//!
+//! [`posters`] draws the pictures of the demo.
+
+pub mod posters;
+
+use image::codecs::jpeg::JpegEncoder;
+use image::{DynamicImage, ImageDecoder, ImageFormat, ImageReader, Limits, Rgb, RgbImage};
+use std::io::Cursor;
+
+/// The longest file, in bytes.
+pub const FILE_LEN_MAX: usize = 5 << 20;
+/// The most pixels.
+pub const PIXELS_MAX: u64 = 25_000_000;
+/// The shortest side that a picture may have, in pixels.
+pub const SIDE_MIN: u32 = 100;
+
+/// The longest side in pixels, and the most bytes.
+const LARGE: (u32, usize) = (1_280, 128 << 10);
+const SMALL: (u32, usize) = (400, 24 << 10);
+/// The qualities that are tried, before the picture is made smaller.
+const QUALITIES: [u8; 3] = [85, 72, 58];
+
+/// A picture as two JPEG files.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Prepared {
+    /// At most 400 pixels a side, and 24 KiB.
+    pub small: Vec<u8>,
+    /// At most 1,280 pixels a side, and 128 KiB.
+    pub large: Vec<u8>,
+}
+
+/// Why a file makes no picture.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+pub enum Unfit {
+    /// It is of another kind.
+    #[error("it is no JPEG, PNG or WebP file")]
+    Kind,
+    /// It has too many bytes or pixels.
+    #[error("it has more than 5 MiB, or more than 25 megapixels")]
+    TooLarge,
+    /// It has too few pixels.
+    #[error("a side of it has fewer than 100 pixels")]
+    TooSmall,
+    /// It begins like a picture, and cannot be read.
+    #[error("it is damaged")]
+    Damaged,
+}
+
+/// Makes both sizes from a file. It may take a second, and 300 MB for the largest pictures.
+pub fn prepare(file: &[u8]) -> Result<Prepared, Unfit> {
+    let picture = read(file)?;
+    let large = on_white(within(picture, LARGE.0));
+    Ok(Prepared { small: write(large.clone(), SMALL)?, large: write(large, LARGE)? })
+}
+
+fn read(file: &[u8]) -> Result<DynamicImage, Unfit> {
+    if file.len() > FILE_LEN_MAX {
+        return Err(Unfit::TooLarge);
+    }
+    let is_taken = |format: &ImageFormat| matches!(format, ImageFormat::Jpeg | ImageFormat::Png | ImageFormat::WebP);
+    let format = image::guess_format(file).ok().filter(is_taken).ok_or(Unfit::Kind)?;
+    let mut reader = ImageReader::with_format(Cursor::new(file), format);
+    let mut limits = Limits::default();
+    limits.max_alloc = Some(PIXELS_MAX * 10);
+    reader.limits(limits);
+    let unfit = |error| if matches!(error, image::ImageError::Limits(_)) { Unfit::TooLarge } else { Unfit::Damaged };
+    let mut decoder = reader.into_decoder().map_err(unfit)?;
+    let (width, height) = decoder.dimensions();
+    if u64::from(width) * u64::from(height) > PIXELS_MAX {
+        return Err(Unfit::TooLarge);
+    }
+    if width.min(height) < SIDE_MIN {
+        return Err(Unfit::TooSmall);
+    }
+    // Phones store photos as the sensor lay, and say how to turn them.
+    let orientation = decoder.orientation().map_err(unfit)?;
+    let mut picture = within(DynamicImage::from_decoder(decoder).map_err(unfit)?, LARGE.0);
+    picture.apply_orientation(orientation);
+    Ok(picture)
+}
+
+/// The picture, made smaller if a side is longer than this.
+fn within(picture: DynamicImage, side: u32) -> DynamicImage {
+    if picture.width().max(picture.height()) > side { picture.thumbnail(side, side) } else { picture }
+}
+
+/// JPEG has no transparency, and what lies under transparent pixels is mostly black.
+fn on_white(picture: DynamicImage) -> DynamicImage {
+    let picture = picture.into_rgba8();
+    let flat = RgbImage::from_fn(picture.width(), picture.height(), |x, y| {
+        let [red, green, blue, alpha] = picture.get_pixel(x, y).0.map(u32::from);
+        Rgb([red, green, blue].map(|part| ((part * alpha + 255 * (255 - alpha)) / 255) as u8))
+    });
+    flat.into()
+}
+
+/// The best JPEG that is not too long.
+fn write(mut picture: DynamicImage, (mut side, len_max): (u32, usize)) -> Result<Vec<u8>, Unfit> {
+    // Every round leaves about half of the pixels, so even noise soon fits.
+    loop {
+        picture = within(picture, side);
+        for quality in QUALITIES {
+            let mut file = Vec::new();
+            picture
+                .write_with_encoder(JpegEncoder::new_with_quality(&mut file, quality))
+                .map_err(|_| Unfit::Damaged)?;
+            if file.len() <= len_max {
+                return Ok(file);
+            }
+        }
+        side = picture.width().max(picture.height()) * 3 / 4;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use image::{GenericImageView, GrayImage, RgbaImage};
+
+    fn file(picture: impl Into<DynamicImage>, format: ImageFormat) -> Vec<u8> {
+        let mut file = Cursor::new(Vec::new());
+        picture.into().write_to(&mut file, format).unwrap();
+        file.into_inner()
+    }
+
+    fn opened(file: &[u8]) -> DynamicImage {
+        image::load_from_memory_with_format(file, ImageFormat::Jpeg).unwrap()
+    }
+
+    #[test]
+    fn even_noise_comes_out_small() {
+        let hash = |x: u32, y: u32| (x ^ y << 11).wrapping_mul(0x9e37_79b1).rotate_left(15).wrapping_mul(0x85eb_ca6b);
+        let noise = GrayImage::from_fn(1_400, 1_000, |x, y| [(hash(x, y) >> 24) as u8].into());
+        let made = prepare(&file(noise, ImageFormat::Png)).unwrap();
+        assert!(made.large.len() <= LARGE.1 && made.small.len() <= SMALL.1);
+        let (width, height) = opened(&made.large).dimensions();
+        assert!(width > 400 && (width * 10 / 14).abs_diff(height) <= 2, "{width} by {height}");
+    }
+
+    #[test]
+    fn what_is_transparent_becomes_white() {
+        for format in [ImageFormat::Png, ImageFormat::WebP] {
+            let made = opened(&prepare(&file(RgbaImage::new(120, 100), format)).unwrap().large);
+            assert_eq!((made.dimensions(), made.get_pixel(5, 5).0), ((120, 100), [255; 4]));
+        }
+    }
+
+    #[test]
+    fn a_photo_is_turned_upright_and_tells_nothing_else() {
+        let plain = file(RgbImage::new(200, 100), ImageFormat::Jpeg);
+        // Exif with one entry: turn by 90 degrees.
+        let exif = b"\xff\xe1\0\x22Exif\0\0MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0\0\0\0\0";
+        let made = prepare(&[&plain[..2], exif, &plain[2..]].concat()).unwrap();
+        assert_eq!(opened(&made.large).dimensions(), (100, 200));
+        assert!(!made.large.windows(4).any(|bytes| bytes == b"Exif"));
+    }
+
+    #[test]
+    fn what_is_no_picture_says_why() {
+        let png = file(GrayImage::new(100, 100), ImageFormat::Png);
+        let mut giant = file(GrayImage::new(100, 100), ImageFormat::Jpeg);
+        let frame = giant.windows(2).position(|bytes| bytes == [0xff, 0xc0]).unwrap();
+        giant[frame + 5..frame + 9].copy_from_slice(&[0x20, 0, 0x20, 0]);
+        for (file, why) in [
+            (Vec::new(), Unfit::Kind),
+            (b"<svg xmlns='http://www.w3.org/2000/svg'/>".to_vec(), Unfit::Kind),
+            (b"GIF89a\x01\0\x01\0".to_vec(), Unfit::Kind),
+            (png[..png.len() / 2].to_vec(), Unfit::Damaged),
+            (file(GrayImage::new(500, 99), ImageFormat::Png), Unfit::TooSmall),
+            (giant, Unfit::TooLarge),
+            ([png, vec![0; FILE_LEN_MAX]].concat(), Unfit::TooLarge),
+        ] {
+            assert_eq!(prepare(&file).err(), Some(why));
+        }
+    }
+}

@@ -1,0 +1,98 @@
+//! Three pictures for the shows of the demo, drawn here so that they belong to nobody else.
+
+use image::codecs::jpeg::JpegEncoder;
+use image::{Rgb, RgbImage};
+
+const WIDTH: u32 = 1_280;
+const HEIGHT: u32 = 720;
+
+type Colour = [f32; 3];
+
+const INK: Colour = [21.0, 23.0, 28.0];
+const LIGHT: Colour = [255.0, 199.0, 44.0];
+const CREAM: Colour = [243.0, 238.0, 222.0];
+
+/// What a picture shows.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Motif {
+    /// The sun rises over hills.
+    Sunrise,
+    /// Beams of light cross above a crowd.
+    Beams,
+    /// The moon stands over a town in which some windows are lit.
+    Moon,
+}
+
+/// Draws one, as a JPEG file.
+pub fn draw(motif: Motif) -> Vec<u8> {
+    let colour = match motif {
+        Motif::Sunrise => sunrise,
+        Motif::Beams => beams,
+        Motif::Moon => moon,
+    };
+    let picture = RgbImage::from_fn(WIDTH, HEIGHT, |x, y| Rgb(colour(x as f32, y as f32).map(|part| part as u8)));
+    let mut file = Vec::new();
+    JpegEncoder::new_with_quality(&mut file, 95).encode_image(&picture).expect("memory takes a picture of this size");
+    file
+}
+
+/// `share` of the second colour over the first.
+fn mix(under: Colour, over: Colour, share: f32) -> Colour {
+    let share = share.clamp(0.0, 1.0);
+    [0, 1, 2].map(|part| under[part] + (over[part] - under[part]) * share)
+}
+
+/// How far a point lies inside a circle, in pixels. As a share it gives the circle a soft edge.
+fn in_circle(x: f32, y: f32, (centre_x, centre_y): (f32, f32), radius: f32) -> f32 {
+    radius - (x - centre_x).hypot(y - centre_y)
+}
+
+/// A number from 0 to 1 that looks random, and is always the same.
+fn scatter(seed: f32) -> f32 {
+    let mixed = (seed as u32).wrapping_add(7).wrapping_mul(0x9e37_79b1).rotate_left(13).wrapping_mul(0x85eb_ca6b);
+    (mixed >> 16) as f32 / 65_536.0
+}
+
+fn sunrise(x: f32, y: f32) -> Colour {
+    let sun = in_circle(x, y, (820.0, 450.0), 170.0);
+    let ring = (-sun / 120.0).ceil().max(0.0);
+    let mut colour = mix(mix([244.0, 140.0, 70.0], [58.0, 48.0, 96.0], ring / 7.0), LIGHT, sun);
+    for (hill, shade) in [(0.0, [150.0, 58.0, 62.0]), (1.0, [84.0, 38.0, 62.0]), (2.0, INK)] {
+        let ridge = 500.0 + 70.0 * hill + 34.0 * (x / (190.0 + 40.0 * hill) + 2.1 * hill + 3.0).sin();
+        colour = mix(colour, shade, y - ridge);
+    }
+    colour
+}
+
+fn beams(x: f32, y: f32) -> Colour {
+    let mut colour = mix([14.0, 16.0, 40.0], [52.0, 24.0, 84.0], y / 720.0);
+    let (pink, teal) = ([238.0, 84.0, 130.0], [70.0, 200.0, 210.0]);
+    let lamps =
+        [(120.0, 0.6, teal), (380.0, -0.2, pink), (640.0, 0.0, LIGHT), (900.0, 0.2, pink), (1_160.0, -0.6, teal)];
+    for (lamp, lean, tint) in lamps {
+        let inside = 10.0 + 0.17 * y - (x - lamp - lean * y).abs();
+        colour = mix(colour, tint, inside.clamp(0.0, 1.0) * (0.85 - y / 1_300.0));
+    }
+    for person in [-1.0, 0.0, 1.0].map(|beside| (x / 58.0).floor() + 1.0 + beside) {
+        let (centre, top) = (person * 58.0 - 29.0, 590.0 + 40.0 * scatter(person));
+        colour = mix(
+            colour,
+            INK,
+            in_circle(x, y, (centre, top), 22.0).max(in_circle(x, y.min(top + 66.0), (centre, top + 66.0), 46.0)),
+        );
+    }
+    colour
+}
+
+fn moon(x: f32, y: f32) -> Colour {
+    let sickle = in_circle(x, y, (900.0, 220.0), 130.0).min(-in_circle(x, y, (850.0, 190.0), 118.0));
+    let sky = mix(mix([16.0, 34.0, 62.0], [44.0, 104.0, 128.0], y / 720.0), CREAM, sickle);
+    let roof = 400.0 + 40.0 * (scatter(x / 128.0) * 5.0).floor();
+    let (column, floor) = ((x / 32.0).floor(), (y / 40.0).floor());
+    let is_window = (10.0..22.0).contains(&(x % 32.0)) && y % 40.0 >= 20.0;
+    match y >= roof {
+        true if is_window && scatter(column * 31.0 + floor) > 0.86 => LIGHT,
+        true => INK,
+        false => sky,
+    }
+}
