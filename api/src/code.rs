@@ -97,6 +97,7 @@ codes! {
     409 DrawAnnounced "draw_announced"
         "The draw was announced for `opensAt`, which people trust. To draw earlier, change `opensAt`.";
     409 VenueTaken "venue_taken" "The venue has another show at that time. `showtimes` names it: say which take place.";
+    409 ShowtimeCanceled "showtime_canceled" "The showtime was called off. Its buyers get their money back.";
     409 AlreadyOnSale "already_on_sale" "The showtime is on sale. Only its sale can be changed.";
     409 OpeningPassed "opening_passed" "The planned opening has passed. Plan another, or say `openNow`.";
     409 Replaced "replaced" "Another showtime has taken the place of this one. `showtimeId` names it.";
@@ -111,6 +112,7 @@ codes! {
     413 CommandTooLarge "command_too_large" "It is longer than what the cluster can store at once.";
     415 NotAFile "not_a_file" "The file itself has to be the body, and not a part of a form.";
     415 NotAForm "not_a_form" "Of a form: it is not encoded as browsers do it.";
+    422 NoPicture "no_picture" "The file is no picture that can be used. `detail` says why.";
     422 IdempotencyKeyReused "idempotency_key_reused" "The key was used before with another body.";
     422 OutOfBounds "out_of_bounds" "A member is not allowed as it is. `field` names it.";
     422 NoSuchSeat "no_such_seat" "The venue has no such seat. `seats` names it.";
@@ -223,6 +225,7 @@ impl Code {
             Refusal::AddressLimit { .. } => Self::AddressLimit,
             Refusal::DrawAnnounced { .. } => Self::DrawAnnounced,
             Refusal::VenueTaken => Self::VenueTaken,
+            Refusal::ShowtimeCanceled => Self::ShowtimeCanceled,
         }
     }
 }

@@ -4,6 +4,8 @@
 
 #![allow(missing_docs, reason = "a member whose name says it all has no description in the document")]
 
+pub mod about;
+pub mod amend;
 pub mod auth;
 pub mod catalogue;
 pub mod cluster;

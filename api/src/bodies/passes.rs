@@ -37,3 +37,11 @@ pub enum PassState {
     Valid,
     Void,
 }
+
+/// The link that opens the tickets of an order in any browser. Whoever has it can use them.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct ShortLinkBody {
+    pub url: String,
+    /// Its last part, which can be read out, and typed in under "My tickets".
+    pub code: String,
+}

@@ -1,5 +1,6 @@
 //! Showtimes that are on sale.
 
+use crate::bodies::amend::{CancellationBody, MovedBody};
 use crate::bodies::sale::{SaleBody, SaleInput};
 use crate::members::each_once;
 use crate::money::{MoneyBody, MoneyInput, Prices};
@@ -77,4 +78,8 @@ pub struct ShowtimeBody {
     pub seats: usize,
     /// The group of the cluster that sells it.
     pub group: u32,
+    /// Set if it has another start than it had.
+    pub moved: Option<MovedBody>,
+    /// Set if it was called off.
+    pub cancellation: Option<CancellationBody>,
 }

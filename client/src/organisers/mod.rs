@@ -1,5 +1,6 @@
 //! The calls of organisers: venues, events, showtimes, control of the line, the box office and reports.
 
+mod amend;
 mod box_office;
 mod events;
 mod kept_back;

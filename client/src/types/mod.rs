@@ -10,6 +10,7 @@
 //! change.closes_at = Some(None); // Clears the time.
 //! ```
 
+mod amend;
 mod cluster;
 mod draw;
 mod events;
@@ -29,6 +30,7 @@ pub(crate) mod times;
 mod tokens;
 mod venues;
 
+pub use amend::*;
 pub use cluster::*;
 pub use draw::*;
 pub use events::*;

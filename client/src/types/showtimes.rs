@@ -128,6 +128,10 @@ pub struct Showtime {
     pub seats: u64,
     /// The group that sells it.
     pub group: u32,
+    /// Set if it has another start than it had.
+    pub moved: Option<super::Moved>,
+    /// Set if it was called off.
+    pub cancellation: Option<super::Cancellation>,
 }
 
 /// Any part of a draft. What is `None` or empty is not sent.

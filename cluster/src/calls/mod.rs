@@ -6,6 +6,7 @@
 //! `error`: why a call failed. `silence`: groups that do not answer are asked once, not by everybody. `sender`: sends any
 //! command or query. `directory`, `shard`: the queries, one method each.
 
+mod amended;
 mod directory;
 mod error;
 mod sender;

@@ -311,6 +311,26 @@ pub(super) async fn make(comparison: &mut Comparison<'_>) {
         activate_node(token, 4);
         rebalance(token);
         transfer_leader(token, 1, 4);
+        move_showtime(token, showtime, &NewStart::new(time), key);
+        move_showtime(token, showtime, &with!(NewStart::new(time), reason: Some(text()), alongside: true), key);
+        change_prices(token, showtime, &BTreeMap::from([(text(), money())]), key);
+        cancel_showtime(token, showtime, "Storm", key);
+        repayment(token, showtime);
+        set_facts(token, event, &Facts::default(), key);
+        set_facts(token, event, &with!(Facts::default(), length_minutes: Some(1), interval_minutes: Some(1),
+            doors_minutes: Some(1), age_min: Some(1), picture_text: Some(text())), key);
+        set_picture(token, event, Bytes::from_static(b"file"), key);
+        remove_picture(token, event, key);
+        change_venue(token, venue, &VenueChange::default(), key);
+        change_venue(token, venue, &with!(VenueChange::default(), name: Some(text()), city: Some(text()),
+            time_zone: Some(text()), address: Some(text()), access: Some(text())), key);
+        change_seller(token, &SellerChange::default(), key);
+        change_seller(token, &with!(SellerChange::default(), email: Some(text()), phone: Some(text()),
+            returns: Some(text()), terms_url: Some(text()), imprint_url: Some(text()), privacy_url: Some(text()),
+            accessibility_url: Some(text())), key);
+        about(event);
+        short_link(token, order);
+        renew_short_link(token, order, key);
         health_live();
         health_ready();
         health_details();

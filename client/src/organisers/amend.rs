@@ -1,0 +1,118 @@
+//! Correcting what is on sale, and what buyers are told about it.
+
+use crate::client::{Call, Connector};
+use crate::path::segments;
+use crate::{
+    About, Client, Error, EventId, Facts, IdempotencyKey, Money, NewStart, OrderId, Repayment, SellerChange, ShortLink,
+    Showtime, ShowtimeId, Token, VenueChange, VenueId,
+};
+use bytes::Bytes;
+use http::Method;
+use serde_json::json;
+use std::collections::BTreeMap;
+
+/// Corrections; `token` is that of an organiser.
+impl<C: Connector> Client<C> {
+    /// Gives a showtime another start. Tickets stay valid.
+    pub async fn move_showtime(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        start: &NewStart,
+        key: &IdempotencyKey,
+    ) -> Result<Showtime, Error> {
+        self.ask(Call::post(segments!["showtimes", showtime, "move"]).token(token).key(key).json(start)).await
+    }
+
+    /// Changes the prices of these categories. Holds and orders that exist keep theirs.
+    pub async fn change_prices(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        prices: &BTreeMap<String, Money>,
+        key: &IdempotencyKey,
+    ) -> Result<Showtime, Error> {
+        let call = Call::new(Method::PATCH, segments!["showtimes", showtime, "prices"]);
+        self.ask(call.token(token).key(key).json(&json!({ "prices": prices }))).await
+    }
+
+    /// Calls a showtime off, for good. Everybody is refunded, and reads the reason.
+    pub async fn cancel_showtime(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        reason: &str,
+        key: &IdempotencyKey,
+    ) -> Result<Repayment, Error> {
+        let call = Call::post(segments!["showtimes", showtime, "cancel"]);
+        self.ask(call.token(token).key(key).json(&json!({ "reason": reason }))).await
+    }
+
+    /// How far the buyers of a showtime have got their money back.
+    pub async fn repayment(&self, token: &Token, showtime: &ShowtimeId) -> Result<Repayment, Error> {
+        self.ask(Call::get(segments!["showtimes", showtime, "repayment"]).token(token)).await
+    }
+
+    /// Sets all facts of an event.
+    pub async fn set_facts(
+        &self,
+        token: &Token,
+        event: &EventId,
+        facts: &Facts,
+        key: &IdempotencyKey,
+    ) -> Result<(), Error> {
+        self.tell(Call::post(segments!["events", event, "facts"]).token(token).key(key).json(facts)).await
+    }
+
+    /// Gives an event the picture in a JPEG, PNG or WebP file.
+    pub async fn set_picture(
+        &self,
+        token: &Token,
+        event: &EventId,
+        file: Bytes,
+        key: &IdempotencyKey,
+    ) -> Result<(), Error> {
+        self.tell(Call::post(segments!["events", event, "picture"]).token(token).key(key).file(file)).await
+    }
+
+    /// Takes the picture of an event away.
+    pub async fn remove_picture(&self, token: &Token, event: &EventId, key: &IdempotencyKey) -> Result<(), Error> {
+        self.tell(Call::new(Method::DELETE, segments!["events", event, "picture"]).token(token).key(key)).await
+    }
+
+    /// Changes any part of a venue but its seats.
+    pub async fn change_venue(
+        &self,
+        token: &Token,
+        venue: &VenueId,
+        change: &VenueChange,
+        key: &IdempotencyKey,
+    ) -> Result<(), Error> {
+        self.tell(Call::new(Method::PATCH, segments!["venues", venue]).token(token).key(key).json(change)).await
+    }
+
+    /// Changes how buyers reach the organisation, and its terms.
+    pub async fn change_seller(&self, token: &Token, change: &SellerChange, key: &IdempotencyKey) -> Result<(), Error> {
+        self.tell(Call::new(Method::PATCH, "/seller").token(token).key(key).json(change)).await
+    }
+
+    /// What buyers are told of an event. It needs no token.
+    pub async fn about(&self, event: &EventId) -> Result<About, Error> {
+        self.ask(Call::get(segments!["events", event, "about"])).await
+    }
+
+    /// The short link to the tickets of an order. Its buyer may ask too.
+    pub async fn short_link(&self, token: &Token, order: &OrderId) -> Result<ShortLink, Error> {
+        self.ask(Call::get(segments!["orders", order, "short-link"]).token(token)).await
+    }
+
+    /// Replaces that link: the old one opens nothing any more.
+    pub async fn renew_short_link(
+        &self,
+        token: &Token,
+        order: &OrderId,
+        key: &IdempotencyKey,
+    ) -> Result<ShortLink, Error> {
+        self.ask(Call::post(segments!["orders", order, "short-link"]).token(token).key(key)).await
+    }
+}
