@@ -1,6 +1,7 @@
 //! `vestibule demo`: a cluster and a gateway in this process, with a showtime on sale.
 
 use crate::cli::{DemoArgs, Nodes, SecurityArgs};
+use crate::dressing::dress;
 use crate::node::{self, Running};
 use crate::programme::put_beside;
 use crate::sale::{OnSale, put_on_sale};
@@ -79,6 +80,12 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
 
     let (token, on_sale) = put_up(&gateway, &url, &args, &mut remembered, root).await?;
     let sign_in = sign_in_links(&gateway).await;
+    if on_sale.is_some() {
+        let client = Client::new([&url], Settings::default(), entropy_seed())?;
+        if let Err(error) = dress(&client, &Token::new(token.clone())).await {
+            tracing::warn!(%error, "the shows of the demo have no pictures");
+        }
+    }
     announce(&args, &url, &token, &remembered, on_sale.as_ref(), sign_in.as_ref(), root)?;
     if args.open
         && let Err(error) = open::that_detached(&url)
@@ -249,7 +256,7 @@ fn announce(
     }
     let what = match on_sale {
         Some(on_sale) => format!(
-            "Three evenings are on sale: {} with {} seats has a line, one has a draw that opens in three minutes, and one \
+            "Three shows are on sale: {} with {} seats has a queue, one has a draw that opens in three minutes, and one \
              is sold without waiting.",
             on_sale.venue, on_sale.seats
         ),

@@ -24,6 +24,7 @@ mod cluster_admin;
 mod ctl;
 mod demo;
 mod draw;
+mod dressing;
 mod gateway;
 mod metrics;
 mod node;

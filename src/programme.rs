@@ -37,7 +37,7 @@ pub(crate) async fn put_beside(client: &Client, token: &Token, hold_seconds: u32
     let standing = [NewArea { name: "Standing".to_owned(), capacity: STANDING_PLACES, category: "Balcony".to_owned() }];
     let open = Show {
         title: "Small hours",
-        description: "Songs for a quiet house. There is no line: choose your seats, or stand at the back.",
+        description: "Songs for a quiet house. There is no queue: choose your seats, or stand at the back.",
         category: "concert",
         performers: &["Half Past Late"],
         venue: Venue {

@@ -65,7 +65,7 @@ pub(crate) async fn put_on_sale(client: &Client, token: &Token, args: &SaleArgs)
     };
     let show = Show {
         title: "First light",
-        description: "An evening to try the whole way from the line to the ticket.",
+        description: "A show for trying the whole way from the queue to the ticket.",
         category: "concert",
         performers: &["The Early Birds"],
         venue: Venue { plan, areas: &[], city: "Vienna", country: "AT", time_zone: "Europe/Vienna" },

@@ -9,6 +9,7 @@ mod scripts;
 mod simulator;
 #[path = "../support/mod.rs"]
 mod support;
+mod tickets;
 
 use driver::{Driver, ENTER, SPACE, TAB, Window};
 use serde_json::json;

@@ -1,5 +1,6 @@
 //! The template of each view, and the functions that templates can call.
 
+mod about;
 mod seats;
 
 use crate::{
@@ -83,6 +84,9 @@ fn template(view: &View) -> &'static str {
         View::Problem(_) => "problem.html",
         View::Cluster(_) => "cluster.html",
         View::Api(_) => "api.html",
+        View::Canceled(_) => "canceled.html",
+        View::ChangeShow(_) => "house/change.html",
+        View::DescribeShow(_) => "house/about.html",
         View::Planner(planner) => match planner.now {
             PlanStep::Show(_) => "house/plan/show.html",
             PlanStep::House(_) => "house/plan/house.html",
@@ -118,9 +122,11 @@ fn context(view: &View, frame: &Frame, details: &Details) -> Value {
         View::Seats(Seats { hold: Some(hold), .. }) | View::Checkout(Checkout { hold, .. }) => &hold.items,
         _ => &[],
     };
+    let seller =
+        details.about.seller.as_ref().map(|seller| Frame { house: Some(seller.name.clone()), ..frame.clone() });
     context! {
         view => data(view),
-        frame => Serde(frame),
+        frame => Serde(seller.as_ref().unwrap_or(frame)),
         details => Serde(details),
         path,
         here,
@@ -155,6 +161,9 @@ fn data(view: &View) -> Value {
         View::Problem(view) => Serde(view).into(),
         View::Cluster(view) => Serde(view).into(),
         View::Api(view) => Serde(view).into(),
+        View::Canceled(view) => Serde(view).into(),
+        View::ChangeShow(view) => Serde(view).into(),
+        View::DescribeShow(view) => Serde(view).into(),
         View::Planner(view) => Serde(view).into(),
     }
 }
@@ -190,6 +199,7 @@ fn environment(language: Language) -> Result<Environment<'static>, RenderError> 
     pages.set_auto_escape_callback(|_| AutoEscape::Html);
     add_globals(&mut pages, &texts);
     add_functions(&mut pages, &texts);
+    about::add_functions(&mut pages, &texts);
     for path in Files::iter() {
         let source = Files::get(&path).and_then(|file| String::from_utf8(file.data.into_owned()).ok());
         let source = source.ok_or_else(|| RenderError(format!("{path} is no text")))?;

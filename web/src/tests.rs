@@ -239,6 +239,14 @@ fn with_texts(mut view: View, text: &str) -> View {
                 block.channel.iter_mut().chain(&mut block.places).for_each(|text| *text = other());
             }
         }
+        View::Canceled(show) => show.title = other(),
+        View::ChangeShow(change) => {
+            change.categories.fill(other());
+            change.forms.values.values_mut().chain(change.forms.saved.values_mut()).for_each(|text| *text = other());
+        }
+        View::DescribeShow(about) => {
+            about.forms.values.values_mut().chain(about.forms.saved.values_mut()).for_each(|text| *text = other());
+        }
         View::SaleTerms(terms) => {
             (terms.show.title, terms.opens, terms.closes) = (other(), other(), other());
             (terms.seats, terms.minutes) = (other(), other());
@@ -258,6 +266,14 @@ fn with_texts(mut view: View, text: &str) -> View {
 
 fn details_with_texts(mut details: crate::views::Details, text: &str) -> crate::views::Details {
     let other = || text.to_owned();
+    let about = &mut details.about;
+    about.changes.values_mut().for_each(|change| change.reason = other());
+    about.pictures.values_mut().for_each(|picture| picture.text = other());
+    about.way.address.iter_mut().chain(&mut about.way.access).for_each(|text| *text = other());
+    if let Some(seller) = &mut about.seller {
+        (seller.name, seller.email, seller.returns) = (other(), Some(other()), Some(other()));
+    }
+    details.ticket.wrong_code.iter_mut().for_each(|(code, _)| *code = other());
     details.areas.iter_mut().for_each(|area| area.name = other());
     for block in details.undo.iter_mut().chain(&mut details.overlaps) {
         (block.words, block.reason, block.channel) = (other(), other(), Some(other()));

@@ -7,7 +7,9 @@ use crate::tokens::Caller;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, ShowtimeRecord};
+use vestibule_engine::{
+    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, Particulars, ShowtimeRecord,
+};
 
 /// The longest page of a list.
 const LIMIT_MAX: u32 = 1_000;
@@ -31,6 +33,16 @@ impl Desk {
             DirectoryAnswer::Events { events, next } => Ok(EventsFound { events, next, age: Duration::ZERO }),
             _ => Err(Fault::internal("asking for events gave something else")),
         }
+    }
+
+    /// The cities and the categories of the events that were searched last.
+    pub(crate) fn facets(&self) -> [Vec<String>; 2] {
+        self.catalogue.facets()
+    }
+
+    /// The prices of a showtime, and whether it is sold out or called off: for lists of events.
+    pub(crate) async fn glance(&self, record: &ShowtimeRecord) -> Arc<Particulars> {
+        self.glances.at(&self.cluster, record).await
     }
 
     /// An event, whether or not it is public.

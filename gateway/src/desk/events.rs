@@ -8,13 +8,16 @@ use crate::ground::typed::{check_line, check_lines, check_name};
 use crate::tokens::Caller;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    CreateEvent, DeleteEvent, DirectoryCommand, EventDetails, EventEntry, EventId, Outcome, UpdateEvent, UserId,
+    CreateEvent, DeleteEvent, DirectoryCommand, EventDetails, EventEntry, EventId, OrganisationId, Outcome,
+    UpdateEvent, UserId,
 };
 
 /// An event that the caller may change: a value exists only after the check.
+#[derive(Debug, Clone, Copy)]
 pub(crate) struct OwnEvent {
-    id: EventId,
-    by: UserId,
+    pub(super) id: EventId,
+    pub(super) house: OrganisationId,
+    pub(super) by: UserId,
     /// Its version now.
     pub(crate) version: u64,
 }
@@ -55,7 +58,7 @@ impl Desk {
             self.see_event(id, None).await?;
             return Err(fault);
         }
-        Ok(OwnEvent { id, by: organiser.user, version: event.version })
+        Ok(OwnEvent { id, house: event.organisation, by: organiser.user, version: event.version })
     }
 
     /// Changes an event, unless it has another version than is expected. Returns it as it is then.
@@ -73,6 +76,7 @@ impl Desk {
         let applied =
             self.cluster.directory(key.request(&*self.ids, by), DirectoryCommand::UpdateEvent(update)).await?;
         let done = applied.done(None, |_| Ok(()))?;
+        self.playbill.forget(id);
         let event = self.find_event(id, Consistency::Linearizable).await?.ok_or_else(no_such_event)?;
         Ok(done.map(|()| event))
     }
@@ -80,12 +84,17 @@ impl Desk {
     /// Deletes an event that has no showtimes, unless it has another version than is expected.
     pub(crate) async fn delete_event(
         &self,
-        OwnEvent { id, by, .. }: OwnEvent,
+        event @ OwnEvent { id, by, .. }: OwnEvent,
         key: &IdempotencyKey,
         expected_version: Option<u64>,
     ) -> Result<Done<()>, Fault> {
+        let picture = self.picture_name(id).await?;
         let command = DirectoryCommand::DeleteEvent(DeleteEvent { by, event: id, expected_version });
-        self.cluster.directory(key.request(&*self.ids, by), command).await?.done(None, |_| Ok(()))
+        let done = self.cluster.directory(key.request(&*self.ids, by), command).await?.done(None, |_| Ok(()))?;
+        if let Some(name) = picture {
+            self.store_picture(event, name.group, &key.step("picture"), None).await?;
+        }
+        Ok(done)
     }
 }
 

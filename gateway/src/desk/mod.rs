@@ -8,14 +8,16 @@
 //!
 //! | For | Modules |
 //! |---|---|
-//! | buyers, in the order in which they meet them | `catalogue`, `line`, `draw`, `standing`, `channels`, `accessible`, `holds`, `checkout`, `addresses`, `payments`, `orders`, `pass_keys` |
+//! | buyers, in the order in which they meet them | `catalogue`, `line`, `draw`, `standing`, `channels`, `accessible`, `holds`, `checkout`, `addresses`, `payments`, `orders`, `pass_keys`, `short_links` |
 //! | organisers who prepare a sale | `sign_in`, `venues`, `events`, `outline`, `drafts`, `overlap`, `selling` |
-//! | organisers while it sells | `steering`, `settings`, `kept_back`, `areas`, `seat_words`, `box_office`, `refunds`, `sales`, `movements` |
+//! | organisers while it sells | `steering`, `settings`, `amend`, `about`, `kept_back`, `areas`, `seat_words`, `box_office`, `refunds`, `sales`, `movements` |
 //! | operators | `cluster`, `reach` |
 //! | nobody who waits | `reconciler`, `presence`, `beacons` |
 
+mod about;
 mod accessible;
 mod addresses;
+mod amend;
 mod areas;
 mod beacons;
 mod box_office;
@@ -46,6 +48,7 @@ mod sales;
 mod seat_words;
 mod selling;
 mod settings;
+mod short_links;
 mod sign_in;
 mod standing;
 mod standings;
@@ -53,6 +56,8 @@ mod state;
 mod steering;
 mod venues;
 
+pub(crate) use about::{Kind, OF_EVENT, OF_SELLER, OF_VENUE, PICTURE, VenueChange};
+pub(crate) use amend::NewStart;
 pub(crate) use areas::AreaNow;
 pub(crate) use beacons::bring_rounds;
 pub(crate) use box_office::OrderSearch;

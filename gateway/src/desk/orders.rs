@@ -99,6 +99,7 @@ impl Desk {
 
     pub(super) async fn here(&self, order: Box<OrderView>, name: Option<String>) -> Result<OrderHere, Fault> {
         let showtime = self.mirror.showtime(order.showtime).await?;
+        showtime.know_prices(order.hold, &order.places, order.total).await;
         Ok(OrderHere { order, name, showtime })
     }
 }

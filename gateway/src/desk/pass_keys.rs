@@ -9,10 +9,14 @@ use vestibule_engine::{DirectoryCommand, Outcome, PassKey, PutPassKeys, RequestI
 impl Desk {
     /// The pass keys. If the cluster has none yet, this makes them.
     pub(crate) async fn pass_keys(&self) -> Result<PassKeys, Fault> {
+        PassKeys::new(&self.stored_pass_keys().await?)
+    }
+
+    pub(super) async fn stored_pass_keys(&self) -> Result<Vec<PassKey>, Fault> {
         for consistency in [Consistency::AppliedMin(0), Consistency::Linearizable] {
             let keys = self.cluster.pass_keys(consistency).await?;
             if !keys.is_empty() {
-                return PassKeys::new(&keys);
+                return Ok(keys);
             }
         }
         let mut seed = [0; 32];
@@ -21,7 +25,7 @@ impl Desk {
         let keys = vec![PassKey { number: 1, seed, created_at: self.clock.now() }];
         let command = DirectoryCommand::PutPassKeys(PutPassKeys { keys });
         match self.cluster.directory(RequestId(self.ids.draw()), command).await?.outcome()? {
-            Outcome::PassKeys { keys } => PassKeys::new(&keys),
+            Outcome::PassKeys { keys } => Ok(keys),
             other => Err(Fault::internal(format!("installing pass keys gave {other:?}"))),
         }
     }

@@ -10,13 +10,14 @@ use crate::ground::metrics::Metrics;
 use crate::ground::returns::Returns;
 use crate::ground::site::Site;
 use crate::ground::streams::Streams;
-use crate::mirror::{Catalogue, Mirror, Playbill};
+use crate::mirror::{Catalogue, Glances, Mirror, Pictures, Playbill};
 use crate::payment::PaymentProvider;
 use crate::presence::Presence;
-use crate::tokens::Tokens;
+use crate::tokens::{LinkKey, Tokens};
 use parking_lot::RwLock;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
+use tokio::time::Instant;
 use vestibule_cluster::admin::Admin;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{Cluster, ClusterCalls};
@@ -46,6 +47,10 @@ pub(crate) struct Desk {
     pub(super) common_clock: Arc<CommonClock>,
     pub(super) catalogue: Catalogue,
     pub(super) playbill: Playbill,
+    pub(super) glances: Glances,
+    pub(super) pictures: Pictures,
+    /// The key of the links to tickets, and when it was read.
+    pub(super) link_key: RwLock<Option<(LinkKey, Instant)>>,
     pub(super) standings: Standings,
     /// Limits the payments that are retried at once.
     pub(super) retries: Arc<Semaphore>,
@@ -84,6 +89,9 @@ impl Desk {
             returns: Returns::default(),
             catalogue: Catalogue::new(cluster.clone()),
             playbill: Playbill::default(),
+            glances: Glances::default(),
+            pictures: Pictures::default(),
+            link_key: RwLock::default(),
             standings: Standings::default(),
             retries: Arc::new(Semaphore::new(RETRIES_MAX)),
             due_groups: DueGroups::default(),

@@ -116,7 +116,7 @@ impl NewVenue {
 }
 
 /// The time zone of this name, as the IANA database spells it.
-fn time_zone(name: &str) -> Result<String, Fault> {
+pub(super) fn time_zone(name: &str) -> Result<String, Fault> {
     // Uses the zones built into the program: those of the machine may be missing, or differ between gateways.
     let zone = TimeZoneDatabase::bundled().get(name).ok();
     let unknown = || Fault::UnknownTimeZone { name: name.chars().take(64).collect() };

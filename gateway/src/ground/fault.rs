@@ -39,6 +39,8 @@ pub(crate) enum Fault {
     NoSuchCode,
     #[error("this link has been used, or has ended")]
     SignInOver,
+    #[error("this link was replaced by a new one")]
+    LinkReplaced,
 
     // What they ask for.
     #[error("this needs an Idempotency-Key header, so that repeating it is safe")]
@@ -72,6 +74,8 @@ pub(crate) enum Fault {
     WrongBeacon(String),
     #[error("the card is not known")]
     UnknownCard,
+    #[error("the file makes no picture: {0}")]
+    NoPicture(vestibule_picture::Unfit),
 
     // How things stand.
     #[error("this ticket does not take part in a draw yet")]
@@ -193,6 +197,8 @@ impl Fault {
             Self::CodeRequired => Code::CodeRequired,
             Self::NoSuchCode => Code::NoSuchCode,
             Self::SignInOver => Code::NoSuchSignIn,
+            Self::LinkReplaced => Code::LinkOver,
+            Self::NoPicture(_) => Code::NoPicture,
             Self::KeyRequired => Code::IdempotencyKeyRequired,
             Self::Malformed(_) => Code::MalformedRequest,
             Self::TooManyNamed { .. } => Code::TooManySeats,

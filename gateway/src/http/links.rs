@@ -5,6 +5,9 @@ use crate::ground::fault::Fault;
 use crate::tokens::PlaceGrant;
 use vestibule_engine::{OrderId, Timestamp};
 
+/// How the paths of short links to tickets begin.
+pub(crate) const SHORT_LINKS: &str = "/t/";
+
 /// The address of a link, and when it ends. With `order` it leads to the tickets of that order.
 pub(crate) async fn place_link(
     desk: &Desk,
@@ -14,4 +17,9 @@ pub(crate) async fn place_link(
     let (token, ends_at) = desk.tokens.place(grant).await?;
     let query = order.map(|order| format!("?order={order}")).unwrap_or_default();
     Ok((desk.site().url(&format!("/place/{token}{query}")), ends_at))
+}
+
+/// The path of the short link with this code.
+pub(crate) fn short_link(code: &str) -> String {
+    format!("{SHORT_LINKS}{code}")
 }

@@ -5,7 +5,7 @@ use super::feed::Feed;
 use super::holders::Holders;
 use super::layout::Layout;
 use super::own_writes::Fact;
-use super::showtime::{Showtime, ShowtimeInfo};
+use super::showtime::Showtime;
 use crate::ground::config::GatewayConfig;
 use crate::ground::fault::{Fault, no_such_showtime};
 use crate::ground::flights::Flights;
@@ -78,11 +78,15 @@ impl Mirror {
 
     /// A showtime that is on sale, or was.
     pub(crate) async fn showtime(self: &Arc<Self>, id: ShowtimeId) -> Result<Arc<Showtime>, Fault> {
-        if let Some(showtime) = self.known_showtime(id)? {
-            return Ok(showtime);
-        }
-        let mirror = Arc::clone(self);
-        self.showtimes_loading.join(id, || async move { mirror.load_showtime(id).await }).await
+        let showtime = match self.known_showtime(id)? {
+            Some(showtime) => showtime,
+            None => {
+                let mirror = Arc::clone(self);
+                self.showtimes_loading.join(id, || async move { mirror.load_showtime(id).await }).await?
+            }
+        };
+        showtime.keep_billing_current().await;
+        Ok(showtime)
     }
 
     /// A showtime that is in memory. Fails if it did not exist a moment ago.
@@ -114,7 +118,7 @@ impl Mirror {
         };
         let layout = self.layout(record.venue).await?;
         let (cluster, config) = (self.cluster.clone(), Arc::clone(&self.config));
-        let showtime = Showtime::new(ShowtimeInfo::from(&*record), layout, cluster, config, self.events(id.group()));
+        let showtime = Showtime::new(&record, layout, cluster, config, self.events(id.group()));
         let mut held = self.held.lock();
         held.retain(|_, showtime| showtime.strong_count() > 0);
         // Another request may have loaded it meanwhile, if this one began before the showtime appeared.
@@ -166,6 +170,13 @@ impl Mirror {
     pub(crate) fn forget_layout(&self, venue: VenueId) {
         self.layouts_loading.forget(&venue);
         self.layouts.lock().pop(&venue);
+    }
+
+    /// The name or the city of a venue has changed.
+    pub(crate) fn forget_venue(&self, venue: VenueId) {
+        self.forget_layout(venue);
+        let held: Vec<_> = self.held.lock().values().filter_map(Weak::upgrade).collect();
+        held.iter().filter(|showtime| showtime.info.venue == venue).for_each(|showtime| showtime.forget_billing());
     }
 
     /// A showtime whose seats are followed by a feed.

@@ -44,6 +44,9 @@ const OVERHEAD: usize = 400;
 /// How many events a search looks at before other requests have their turn: less than a millisecond of work.
 const EVENTS_A_LOOK: usize = 1_000;
 
+/// The most cities or categories that are offered as a list.
+const FACETS_MAX: usize = 100;
+
 /// So long after its last show has begun, an event leaves the list of what is on. A search still finds it.
 const OVER_AFTER: Millis = Millis(24 * 60 * 60 * 1_000);
 
@@ -90,6 +93,8 @@ struct Copied {
     /// When it was last brought up to date.
     read_at: Instant,
     size: usize,
+    /// How many events with showtimes there are in each city, and of each category.
+    facets: [BTreeMap<String, usize>; 2],
 }
 
 struct Listed {
@@ -167,6 +172,15 @@ impl Catalogue {
                 return Some(search.found);
             }
         }
+    }
+
+    /// The cities and the categories to choose from. None of either if there are too many for a list.
+    pub(crate) fn facets(&self) -> [Vec<String>; 2] {
+        let list = |counts: &BTreeMap<String, usize>| match counts.len() {
+            ..=FACETS_MAX => counts.keys().cloned().collect(),
+            _ => Vec::new(),
+        };
+        self.0.copy.read().as_ref().map(|copy| copy.facets.each_ref().map(list)).unwrap_or_default()
     }
 
     fn is_fresh(&self) -> bool {
@@ -314,6 +328,7 @@ impl Inner {
             index,
             read_at,
             size: 0,
+            facets: Default::default(),
         };
         loop {
             let after = copy.events.keys().next_back().copied();
@@ -352,12 +367,27 @@ impl Copied {
         let id = event.event.entry.event;
         self.remove(id);
         self.size += event.size();
+        self.count(&event, |count| count + 1);
         self.events.insert(id, event);
     }
 
     fn remove(&mut self, id: EventId) {
         if let Some(event) = self.events.remove(&id) {
             self.size -= event.size();
+            self.count(&event, |count| count.saturating_sub(1));
+        }
+    }
+
+    fn count(&mut self, Listed { event, .. }: &Listed, change: fn(usize) -> usize) {
+        let details = &event.entry.details;
+        let names = [details.city.trim().to_owned(), details.category.trim().to_lowercase()];
+        for (counts, name) in self.facets.iter_mut().zip(names) {
+            let count = change(counts.get(&name).copied().unwrap_or(0));
+            match count {
+                _ if name.is_empty() || event.starts.is_empty() => None,
+                0 => counts.remove(&name),
+                _ => counts.insert(name, count),
+            };
         }
     }
 }

@@ -71,6 +71,15 @@ impl Layout {
         seats.iter().filter_map(|&seat| self.index.label(seat)).collect()
     }
 
+    /// What is special about a seat: the `SEAT_…` bits.
+    pub(crate) fn flags(&self, seat: SeatId) -> u8 {
+        let found = self.index.row_of(seat).and_then(|span| {
+            let row = self.map.sections.get(span.section as usize)?.rows.get(span.row as usize)?;
+            row.seats.get(seat.0.checked_sub(span.first.0)? as usize)
+        });
+        found.map_or(0, |seat| seat.flags)
+    }
+
     /// The whole layout, as `media`.
     pub(crate) fn described(&self, media: Media) -> &TaggedBody {
         if media == Media::CompactSeatMap { &self.compact } else { &self.full }

@@ -4,15 +4,19 @@
 //!
 //! `layout`: a venue's seats and their names. `showtime`: one showtime, with its `seats` and the `rooms` of its streams. `feed`:
 //! follows the `events` of a group. `cache`: all showtimes and layouts. `catalogue`: the list of events, for searches.
-//! `playbill`: single events, for pages.
+//! `playbill`: single events, for pages, with `glances` at their showtimes and their `pictures`. `amended`: what changes
+//! about a showtime while it sells.
 
+mod amended;
 mod cache;
 mod catalogue;
 mod events;
 mod feed;
+mod glances;
 mod holders;
 mod layout;
 mod own_writes;
+mod pictures;
 mod playbill;
 mod rooms;
 mod seats;
@@ -20,8 +24,10 @@ mod showtime;
 
 pub(crate) use cache::Mirror;
 pub(crate) use catalogue::{Calendar, Catalogue, EventsFound, check_search};
+pub(crate) use glances::Glances;
 pub(crate) use layout::Layout;
 pub(crate) use own_writes::Fact;
+pub(crate) use pictures::{PictureName, Pictures, Shown};
 pub(crate) use playbill::{OnTheBill, Playbill, read_event};
 pub(crate) use rooms::StatusEvent;
 pub(crate) use seats::Rendered;

@@ -11,8 +11,8 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, GroupId, OrganisationId, ShowtimeRecord,
-    ShowtimeState, VenueId,
+    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, GroupId, OrganisationId, Profile, ProfileOf,
+    ShowtimeRecord, ShowtimeState, VenueDetails, VenueId,
 };
 
 /// How many events are cached for pages.
@@ -38,8 +38,11 @@ pub(crate) struct Playbill {
 pub(crate) struct OnTheBill {
     pub(crate) event: Box<EventEntry>,
     pub(crate) showtimes: Vec<ShowtimeRecord>,
-    /// The time zones of its venues, as far as they are set.
-    zones: BTreeMap<VenueId, String>,
+    /// The name of its organisation.
+    pub(crate) seller: String,
+    venues: BTreeMap<VenueId, VenueDetails>,
+    /// Those of the event, its organisation and its venues.
+    profiles: BTreeMap<ProfileOf, Profile>,
 }
 
 impl OnTheBill {
@@ -50,7 +53,16 @@ impl OnTheBill {
 
     /// The IANA name of a venue's time zone.
     pub(crate) fn zone(&self, venue: VenueId) -> Option<&str> {
-        self.zones.get(&venue).map(String::as_str)
+        self.venues.get(&venue)?.time_zone.as_deref()
+    }
+
+    pub(crate) fn venues(&self) -> impl Iterator<Item = &VenueDetails> {
+        self.venues.values()
+    }
+
+    /// A text of a profile.
+    pub(crate) fn text(&self, of: ProfileOf, name: &str) -> Option<&str> {
+        self.profiles.get(&of)?.get(name).map(String::as_str)
     }
 }
 
@@ -73,7 +85,7 @@ impl Playbill {
         }
         let (cluster, bills) = (cluster.clone(), Arc::clone(&self.known));
         let read = || async move {
-            let bill = Arc::new(read_bill(&cluster, id).await?);
+            let bill = Arc::new(read_bill(&cluster, id, Consistency::AppliedMin(0)).await?);
             bills.lock().put(id, (Arc::clone(&bill), Instant::now()));
             Ok(bill)
         };
@@ -91,28 +103,47 @@ impl Playbill {
         }
     }
 
+    /// An event with its showtimes as of now. Pages show that from now on.
+    pub(crate) async fn event_now(&self, cluster: &ClusterCalls, id: EventId) -> Result<Arc<OnTheBill>, Fault> {
+        let bill = Arc::new(read_bill(cluster, id, Consistency::Linearizable).await?);
+        self.known.lock().put(id, (Arc::clone(&bill), Instant::now()));
+        Ok(bill)
+    }
+
     /// Drops an event, because it has changed.
     pub(crate) fn forget(&self, id: EventId) {
         self.reading.forget(&id);
         self.known.lock().pop(&id);
     }
+
+    /// Drops all events, because a seller or a venue has changed.
+    pub(crate) fn forget_all(&self) {
+        let mut known = self.known.lock();
+        known.iter().for_each(|(id, _)| self.reading.forget(id));
+        known.clear();
+    }
 }
 
-async fn read_bill(cluster: &ClusterCalls, id: EventId) -> Result<OnTheBill, Fault> {
-    let (event, showtimes) = read_event(cluster, id, |_| false).await?;
+async fn read_bill(cluster: &ClusterCalls, id: EventId, consistency: Consistency) -> Result<OnTheBill, Fault> {
+    let (event, showtimes) = read_event_at(cluster, id, consistency, |_| false).await?;
     let venues: BTreeSet<VenueId> = showtimes.iter().map(|showtime| showtime.venue).collect();
-    let mut zones = BTreeMap::new();
+    let mut found = BTreeMap::new();
     for &venue in venues.iter().take(ZONES_MAX) {
         let query = DirectoryQuery::VenueDetails(venue);
         // Nodes of an older version know neither this query nor time zones.
-        if let Ok(DirectoryAnswer::VenueDetails(Some(details))) =
-            cluster.ask_directory(&query, Consistency::AppliedMin(0)).await
-            && let Some(zone) = details.time_zone
-        {
-            zones.insert(venue, zone);
+        if let Ok(DirectoryAnswer::VenueDetails(Some(details))) = cluster.ask_directory(&query, consistency).await {
+            found.insert(venue, *details);
         }
     }
-    Ok(OnTheBill { event, showtimes, zones })
+    let query = DirectoryQuery::Organisation(event.organisation);
+    let seller = match cluster.ask_directory(&query, Consistency::AppliedMin(0)).await? {
+        DirectoryAnswer::Organisation(Some(record)) => record.name,
+        _ => String::new(),
+    };
+    let wanted = [ProfileOf::Event(id), ProfileOf::Organisation(event.organisation)];
+    let wanted = wanted.into_iter().chain(found.keys().copied().map(ProfileOf::Venue)).collect();
+    let profiles = cluster.profiles(wanted, consistency).await?;
+    Ok(OnTheBill { event, showtimes, seller, venues: found, profiles })
 }
 
 /// An event with its showtimes, by start, without those that are still being set up. An event that has only drafts is found
@@ -122,13 +153,30 @@ pub(crate) async fn read_event(
     id: EventId,
     is_own: impl FnOnce(OrganisationId) -> bool,
 ) -> Result<(Box<EventEntry>, Vec<ShowtimeRecord>), Fault> {
+    read_event_at(cluster, id, Consistency::AppliedMin(0), is_own).await
+}
+
+async fn read_event_at(
+    cluster: &ClusterCalls,
+    id: EventId,
+    consistency: Consistency,
+    is_own: impl FnOnce(OrganisationId) -> bool,
+) -> Result<(Box<EventEntry>, Vec<ShowtimeRecord>), Fault> {
     let pick = |answer| match answer {
         DirectoryAnswer::Event(event) => event,
         _ => None,
     };
-    let found = cluster.find_in_directory(&DirectoryQuery::Event(id), pick).await?;
-    let (event, position) = found.ok_or_else(no_such_event)?;
-    let (query, consistency) = (DirectoryQuery::Showtimes(id), Consistency::AppliedMin(position.index));
+    let query = DirectoryQuery::Event(id);
+    let found = match consistency {
+        Consistency::Linearizable => {
+            pick(cluster.ask_directory(&query, consistency).await?).map(|it| (it, consistency))
+        }
+        Consistency::AppliedMin(_) => {
+            let found = cluster.find_in_directory(&query, pick).await?;
+            found.map(|(event, position)| (event, Consistency::AppliedMin(position.index)))
+        }
+    };
+    let ((event, consistency), query) = (found.ok_or_else(no_such_event)?, DirectoryQuery::Showtimes(id));
     let DirectoryAnswer::Showtimes(mut showtimes) = cluster.ask_directory(&query, consistency).await? else {
         return Err(Fault::internal("asking for showtimes gave something else"));
     };

@@ -1,5 +1,6 @@
 //! One showtime in the cache: what never changes, its seats from the feed, its public status.
 
+use super::amended::Amended;
 use super::events::GroupEvents;
 use super::layout::Layout;
 use super::own_writes::{AWAIT_MAX, Fact, OwnWrites};
@@ -63,7 +64,8 @@ pub(crate) struct Showtime {
     pub(crate) layout: Arc<Layout>,
     /// The clients of the live streams.
     pub(crate) rooms: Rooms,
-    cluster: ClusterCalls,
+    pub(super) amended: Amended,
+    pub(super) cluster: ClusterCalls,
     config: Arc<GatewayConfig>,
     events: Arc<GroupEvents>,
     seats: Mutex<Followed>,
@@ -115,14 +117,15 @@ impl Status {
 
 impl Showtime {
     pub(crate) fn new(
-        info: ShowtimeInfo,
+        record: &ShowtimeRecord,
         layout: Arc<Layout>,
         cluster: ClusterCalls,
         config: Arc<GatewayConfig>,
         events: Arc<GroupEvents>,
     ) -> Arc<Self> {
         Arc::new(Self {
-            info,
+            info: record.into(),
+            amended: Amended::new(record, &layout.name, &layout.city),
             layout,
             rooms: Rooms::new(),
             cluster,
@@ -145,9 +148,9 @@ impl Showtime {
         self.info.showtime.group()
     }
 
-    /// What gives its seats and areas their names and prices.
-    pub(crate) fn seating(&self) -> Seating<'_> {
-        Seating { map: &self.layout.map, index: &self.layout.index, prices: &self.info.prices }
+    /// What gives its seats and areas their names, with these prices.
+    pub(crate) fn seating<'a>(&'a self, prices: &'a [Money]) -> Seating<'a> {
+        Seating { map: &self.layout.map, index: &self.layout.index, prices }
     }
 
     /// The public status, at most a little older than configured. However many clients ask, only one query is under
@@ -181,7 +184,7 @@ impl Showtime {
         let query = ShardQuery::Showtime(self.id());
         let asked = self.cluster.ask_shard(self.group(), &query, Consistency::Linearizable);
         match futures::join!(asked, self.events.history()) {
-            (Ok((ShardAnswer::Showtime(Some(view)), position)), history) => self.keep(view, history, position),
+            (Ok((ShardAnswer::Showtime(Some(view)), position)), history) => self.keep(view, history, position).await,
             (Ok(_), _) => Err(no_such_showtime()),
             (Err(error), _) => Err(error.into()),
         }
@@ -193,10 +196,11 @@ impl Showtime {
         let found = self.cluster.find_in_shard(self.group(), &query, index, pick);
         let (found, history) = futures::join!(found, self.events.history());
         let (view, position) = found?.ok_or_else(no_such_showtime)?;
-        self.keep(view, history, position)
+        self.keep(view, history, position).await
     }
 
-    fn keep(&self, view: Box<ShowtimeView>, history: u64, position: Position) -> Result<Status, Fault> {
+    async fn keep(&self, view: Box<ShowtimeView>, history: u64, position: Position) -> Result<Status, Fault> {
+        self.follow_status(&view, position.index).await?;
         let body = serde_json::to_vec(&StatusBody::new(&view, history)).map_err(Fault::internal)?;
         let (view, body) = (Arc::from(view), SharedBody::new(body));
         let (index, fetched_at) = (position.index, Instant::now());

@@ -37,3 +37,8 @@ pub(super) async fn show(
     response.headers_mut().insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
     Ok(response)
 }
+
+/// `GET /sw.js`: the service worker. It stands at the root, since it only serves what lies below its own address.
+pub(super) async fn worker(desk: State<Arc<Desk>>, headers: HeaderMap) -> Result<Response, Problem> {
+    show(desk, Path((String::new(), "js/worker.js".to_owned())), headers).await
+}

@@ -1,5 +1,6 @@
 //! The list of events, and the page of one event with its showtimes.
 
+use super::about::{facts, seller, way};
 use super::scene::{as_of, is_sold_out, left};
 use super::values::{moment, money, show};
 use super::visit::{FrameSettings, Visit};
@@ -9,6 +10,7 @@ use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::mirror::{Calendar, EventsFound, OnTheBill, Status};
 use axum::response::Response;
+use futures::future::join_all;
 use http::StatusCode;
 use vestibule_api::time::{day_begins, day_ends};
 use vestibule_engine::{EventFilter, EventId, QueueState, ShowtimeRecord, Timestamp};
@@ -17,11 +19,13 @@ use vestibule_web::views::{Card, EventPage, Filters, Home, Money, ShowtimeRow, S
 
 /// The number of events on a page.
 const PAGE_LEN: u32 = 24;
+/// At how many of an event's next showtimes the list of events looks, for prices and for what is sold out.
+const GLANCES_MAX: usize = 8;
 /// How many showtimes of an event are listed.
 const SHOWTIMES_MAX: usize = 100;
 
 /// `GET /`
-pub(super) async fn home(visit: Visit, query: Query) -> Result<Response, Problem> {
+pub(super) async fn home(mut visit: Visit, query: Query) -> Result<Response, Problem> {
     let desk = visit.desk.clone();
     let typed = |name: &str| query.text(name).unwrap_or_default().trim().to_owned();
     let filters = Filters {
@@ -46,21 +50,25 @@ pub(super) async fn home(visit: Visit, query: Query) -> Result<Response, Problem
     let now = desk.clock.now();
     let calendar = Calendar::new([Some(&filters.from), Some(&filters.to)], Some(now));
     let EventsFound { events, next, .. } = desk.see_programme(filter, calendar).await?;
-    let mut cards = Vec::with_capacity(events.len());
-    for event in events {
-        if let Ok(bill) = desk.on_the_bill(event.event).await {
-            cards.push(card(&bill, now, calendar));
+    let bills = join_all(events.iter().map(|event| desk.on_the_bill(event.event))).await;
+    let bills: Vec<_> = bills.into_iter().flatten().collect();
+    let mut cards = Vec::with_capacity(bills.len());
+    for (card, offer) in join_all(bills.iter().map(|bill| card(&desk, bill, now, calendar))).await {
+        match offer {
+            Offer::SoldOut => visit.details.about.sold_out.push(card.event.clone()),
+            Offer::Canceled => visit.details.about.canceled.push(card.event.clone()),
+            Offer::Other => {}
         }
+        cards.push(card);
     }
+    bills.iter().for_each(|bill| visit.tell_picture(bill));
+    if filters == Filters::default() && next.is_none() && query.text("cursor").is_none() {
+        visit.tell_common_seller(&bills);
+    }
+    let [cities, categories] = desk.facets();
     // For a page that the directory has answered.
     cards.sort_by_key(|card| card.next_at.as_ref().map_or(i64::MAX, |at| at.millis));
-    let view = Home {
-        filters,
-        cities: Vec::new(),
-        categories: Vec::new(),
-        events: cards,
-        next: next.map(|next| next_page(&visit.path, next)),
-    };
+    let view = Home { filters, cities, categories, events: cards, next: next.map(|next| next_page(&visit.path, next)) };
     visit.page(StatusCode::OK, &View::Home(view), FrameSettings::default()).await
 }
 
@@ -76,14 +84,37 @@ fn given(text: &str) -> Option<String> {
     Some(text.to_owned()).filter(|text| !text.is_empty())
 }
 
-fn card(bill: &OnTheBill, now: Timestamp, Calendar { days: [first, _], .. }: Calendar) -> Card {
+/// What the dates of an event that are still to come have in common.
+enum Offer {
+    SoldOut,
+    Canceled,
+    Other,
+}
+
+async fn card(
+    desk: &Desk,
+    bill: &OnTheBill,
+    now: Timestamp,
+    Calendar { days: [first, _], .. }: Calendar,
+) -> (Card, Offer) {
     let day = |showtime: &ShowtimeRecord| zones::day(showtime.starts_at, &zones::named(bill.zone(showtime.venue)));
     let is_later =
         |showtime: &&ShowtimeRecord| showtime.starts_at > now && first.is_none_or(|first| day(showtime) >= first);
     let details = &bill.event.details;
     let later: Vec<&ShowtimeRecord> = bill.on_offer().filter(is_later).collect();
-    let prices = later.iter().filter_map(|showtime| price_span(&showtime.prices)).map(|(lowest, _)| lowest);
-    Card {
+    let glances = join_all(later.iter().take(GLANCES_MAX).map(|showtime| desk.glance(showtime))).await;
+    let is_on = |at: &usize| glances.get(*at).is_none_or(|glance| glance.cancellation.is_none());
+    let on: Vec<usize> = (0..later.len()).filter(is_on).collect();
+    let offer = match on.iter().all(|&at| glances.get(at).is_some_and(|glance| glance.is_sold_out)) {
+        _ if later.is_empty() => Offer::Other,
+        _ if on.is_empty() => Offer::Canceled,
+        true => Offer::SoldOut,
+        false => Offer::Other,
+    };
+    let selling = glances.iter().filter(|glance| glance.cancellation.is_none() && !glance.is_sold_out);
+    let prices = selling.filter_map(|glance| price_span(&glance.prices)).map(|(lowest, _)| lowest);
+    let later: Vec<&ShowtimeRecord> = on.into_iter().map(|at| later[at]).collect();
+    let card = Card {
         event: bill.event.event.to_string(),
         title: details.title.clone(),
         category: given(&details.category),
@@ -91,7 +122,8 @@ fn card(bill: &OnTheBill, now: Timestamp, Calendar { days: [first, _], .. }: Cal
         next_at: later.first().map(|showtime| moment(showtime.starts_at, bill.zone(showtime.venue))),
         more: u32::try_from(later.len().saturating_sub(1)).unwrap_or(u32::MAX),
         price_from: prices.min_by_key(|money| money.amount),
-    }
+    };
+    (card, offer)
 }
 
 /// The lowest and the highest price.
@@ -111,8 +143,12 @@ pub(super) async fn event(Id(id): Id<EventId>, mut visit: Visit) -> Result<Respo
     let (later, earlier): (Vec<_>, Vec<_>) = bill.on_offer().partition(|showtime| showtime.starts_at > now);
     for record in later.into_iter().chain(earlier).take(SHOWTIMES_MAX) {
         let Some((row, status)) = row(&desk, &bill, record).await else { continue };
+        let Ok(showtime) = desk.mirror.showtime(record.showtime).await else { continue };
+        visit.tell_change(&showtime, Some(&bill));
+        if showtimes.is_empty() {
+            visit.details.about.way = way(&bill, &showtime);
+        }
         if let Some(status) = &status
-            && let Ok(showtime) = desk.mirror.showtime(record.showtime).await
             && desk.is_only_accessible_left(&showtime, status).await
         {
             visit.details.only_accessible.push(record.showtime.to_string());
@@ -121,6 +157,10 @@ pub(super) async fn event(Id(id): Id<EventId>, mut visit: Visit) -> Result<Respo
         notice = notice.or(as_of);
         showtimes.push(row);
     }
+    visit.tell_picture(&bill);
+    let about = &mut visit.details.about;
+    (about.seller, about.facts) = (Some(seller(&bill)), facts(&bill));
+    about.url = Some(desk.site().url(&format!("/events/{id}")));
     let details = &bill.event.details;
     let view = EventPage {
         event: id.to_string(),
@@ -153,7 +193,7 @@ async fn row(desk: &Desk, bill: &OnTheBill, record: &ShowtimeRecord) -> Option<(
     let row = ShowtimeRow {
         show: show(&showtime, Some(bill)),
         state,
-        prices: price_span(&record.prices),
+        prices: price_span(&showtime.particulars().prices),
         left: status.as_ref().map(|status| left(&status.view)),
     };
     Some((row, status))

@@ -8,9 +8,11 @@
 //! `visit`: who sends the request. `form`: the fields of a form, `upload`: with a file. `scene`: what the pages of a showtime
 //! are made from; `line`, `seats`, `checkout`: those pages; `showtime`: chooses one for a visitor; `line_forms`, `hold_forms`,
 //! `paying`: what is sent from them. `orders`: the page of an order. `draw`: how the line was drawn.
+//! `about`: what all of them tell of a show and its seller. `short_link`: tickets, and
 //! `place`: a place opened on another device. `problem`: error pages. `organiser`: pages for the staff of a house.
 //! `cluster`: the page for operators. `api`: the JSON calls, for programmers.
 
+mod about;
 mod api;
 mod assets;
 mod catalogue;
@@ -29,6 +31,7 @@ mod place;
 pub(crate) mod problem;
 mod scene;
 mod seats;
+mod short_link;
 mod showtime;
 mod tickets;
 mod upload;
@@ -63,6 +66,9 @@ table! {
     GET "/orders/{order}" Owner => orders::show_order;
     POST "/orders/{order}/pay" Owner => paying::pay;
     POST "/orders/{order}/cancel" Owner => paying::cancel;
+    POST "/orders/{order}/link" Owner => short_link::renew;
+    GET "/t" Anybody => short_link::typed;
+    GET "/t/{code}" Anybody => short_link::open;
     GET "/tickets" Anybody => tickets::show_all;
     GET "/place/{token}" Anybody => place::show_place;
     POST "/place/{token}" Anybody => place::take;
@@ -85,6 +91,14 @@ table! {
     GET "/organiser/showtimes/{showtime}/sale" House => organiser::terms::show_terms;
     POST "/organiser/showtimes/{showtime}/sale" House => organiser::terms::change;
     POST "/organiser/showtimes/{showtime}/sale/addresses" House => organiser::terms::count_addresses;
+    GET "/organiser/showtimes/{showtime}/change" House => organiser::change::show_page;
+    POST "/organiser/showtimes/{showtime}/change/move" House => organiser::change::move_to;
+    POST "/organiser/showtimes/{showtime}/change/prices" House => organiser::change::reprice;
+    POST "/organiser/showtimes/{showtime}/change/cancel" House => organiser::change::cancel;
+    GET "/organiser/showtimes/{showtime}/about" House => organiser::about::show_page;
+    POST "/organiser/showtimes/{showtime}/about/show" House => organiser::about::save_show;
+    POST "/organiser/showtimes/{showtime}/about/venue" House => organiser::about::save_venue;
+    POST "/organiser/showtimes/{showtime}/about/seller" House => organiser::about::save_seller;
     GET "/cluster" Admin => cluster::show_cluster;
     POST "/cluster" Admin => cluster::change;
     GET "/organiser/orders" House => organiser::orders::list;
@@ -101,6 +115,8 @@ table! {
     POST "/organiser/showtimes/{showtime}/seats/code" House => organiser::seats::make_code;
     POST "/organiser/showtimes/{showtime}/seats/area" House => organiser::seats::size_area;
     GET "/assets/{hash}/{*path}" Anybody => assets::show;
+    GET "/sw.js" Anybody => assets::worker;
+    GET "/pictures/{event}/{name}/{size}" Anybody => about::picture;
     GET "/api/docs" Anybody => api::show_calls;
 }
 

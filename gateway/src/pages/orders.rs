@@ -1,23 +1,44 @@
 //! The page of an order, in every state.
 
+use super::about::{facts, way};
 use super::checkout::{notice_beside, pay_form};
 use super::form::Form;
 use super::scene::bill_of;
-use super::values::{self, items, money, secs_until, show};
+use super::values::{self, items, listed_at, money, order_number, secs_until, show};
 use super::visit::{FrameSettings, Visit, notice_of, patiently};
-use crate::desk::OrderHere;
-use crate::http::extract::Id;
+use crate::desk::{OrderHere, left_of};
+use crate::ground::fault::no_such_order;
+use crate::http::extract::{Id, Query};
+use crate::http::links::short_link;
 use crate::http::problem::Problem;
+use crate::mirror::{OnTheBill, Showtime};
+use crate::passes::{self, Spot};
 use axum::response::Response;
 use http::StatusCode;
-use vestibule_engine::{Money, OrderId, OrderState as State, OrderView, PaymentId, PaymentOutcome};
+use vestibule_engine::{
+    Money, OrderId, OrderState as State, OrderView, PaymentId, PaymentOutcome, SEAT_COMPANION, SEAT_WHEELCHAIR,
+    Timestamp,
+};
 use vestibule_web::View;
 use vestibule_web::views::{HoldItem, MoneyBack, Notice, Order, OrderState, Pass, PassState, Problem as Shown};
 
 /// How often a page reloads while the outcome of a payment is unknown.
 const LOOK_SECS: u32 = 5;
+/// For how long after the start of its show a device keeps its copy of a page. Shows may last for days.
+const KEPT_SECS: u64 = 14 * 24 * 60 * 60;
+
+/// How the visitor has come to an order.
+pub(super) enum Opened {
+    /// As its buyer, or as an organiser of its house.
+    ByOwner,
+    ByLink {
+        code: String,
+        passes: Vec<passes::Pass>,
+    },
+}
+
 /// `GET /orders/{order}`
-pub(super) async fn show_order(Id(id): Id<OrderId>, visit: Visit) -> Result<Response, Problem> {
+pub(super) async fn show_order(Id(id): Id<OrderId>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
     let (desk, caller) = (visit.desk.clone(), visit.known()?);
     let here = patiently(|| desk.see_order(caller, id)).await?;
     if let Some(payment) = visit.unsure_of(id)
@@ -26,7 +47,9 @@ pub(super) async fn show_order(Id(id): Id<OrderId>, visit: Visit) -> Result<Resp
     {
         return unknown(visit, id, StatusCode::OK).await;
     }
-    order_page(visit, &here, None).await
+    let ticket = &mut visit.details.ticket;
+    (ticket.gift, ticket.renewed) = (query.text("gift").is_some(), query.text("renewed").is_some());
+    order_page(visit, &here, Opened::ByOwner, None).await
 }
 
 pub(super) fn order_path(id: OrderId) -> String {
@@ -55,20 +78,35 @@ pub(super) async fn order_again(
     let (desk, caller) = (visit.desk.clone(), visit.known()?);
     // If the order cannot be read, the problem is all that can be shown.
     let here = patiently(|| desk.see_order(caller, id)).await.map_err(|_| problem.clone())?;
-    order_page(visit, &here, Some((form, &problem))).await
+    order_page(visit, &here, Opened::ByOwner, Some((form, &problem))).await
 }
 
-async fn order_page(visit: Visit, here: &OrderHere, refused: Option<(&Form, &Problem)>) -> Result<Response, Problem> {
+pub(super) async fn order_page(
+    mut visit: Visit,
+    here: &OrderHere,
+    opened: Opened,
+    refused: Option<(&Form, &Problem)>,
+) -> Result<Response, Problem> {
     let desk = visit.desk.clone();
     let OrderHere { order, name, showtime } = here;
     let bill = bill_of(&desk, showtime).await;
+    // The status tells whether the show was called off. Without one the tickets are shown all the same.
+    let _ = showtime.status().await;
+    visit.tell_of(showtime, bill.as_deref());
+    tell_of_tickets(&mut visit, here, bill.as_deref());
     let mut back = money_back(order);
     let state = match order.state {
+        // Who has only the link does not pay.
+        State::PendingPayment if matches!(opened, Opened::ByLink { .. }) => return Err(no_such_order().into()),
+        // It is about to be refunded.
+        State::Completed if showtime.particulars().cancellation.is_some() => {
+            OrderState::Refunded(MoneyBack { amount: money(left_of(order)), done: false })
+        }
         State::PendingPayment => OrderState::ToPay {
             pay: pay_form(&desk, refused, Some(&order.email)),
             left: secs_until(order.pay_by, desk.clock.now()),
         },
-        State::Completed => OrderState::Paid { passes: passes(&visit, here).await },
+        State::Completed => OrderState::Paid { passes: passes(&mut visit, here, opened).await },
         State::Canceled => OrderState::Canceled,
         State::Expired => OrderState::Expired,
         // Refunds under way come first. In these states there is at least one refund.
@@ -84,7 +122,7 @@ async fn order_page(visit: Visit, here: &OrderHere, refused: Option<(&Form, &Pro
         (Some((_, problem)), _) => notice_of(problem),
         (None, _) => was_declined.then_some(Notice::CardDeclined),
     };
-    let mut lines = items(&order.places, showtime);
+    let mut lines = items(&order.places, order.hold, showtime);
     if let OrderState::Paid { passes } = &state {
         // The total is what was paid, so places that were refunded since are listed too.
         lines.extend(passes.iter().filter(|pass| pass.state == PassState::Void).filter_map(returned));
@@ -100,12 +138,11 @@ async fn order_page(visit: Visit, here: &OrderHere, refused: Option<(&Form, &Pro
         name: name.clone(),
     };
     let status = refused.map_or(StatusCode::OK, |(_, problem)| problem.status());
-    let heading = Some(showtime.layout.name.clone());
     // Reloads until the codes are there, or the outcome of another payment.
     let is_waiting = matches!(&view.state, OrderState::Paid { passes } if passes.is_empty())
         || notice == Some(Notice::PaymentInProgress);
     let renew_after = is_waiting.then_some(LOOK_SECS);
-    visit.page(status, &View::Order(view), FrameSettings { heading, renew_after, notice }).await
+    visit.page(status, &View::Order(view), FrameSettings { heading: None, renew_after, notice }).await
 }
 
 /// The line for a refunded place.
@@ -131,13 +168,48 @@ fn money_back(order: &OrderView) -> Vec<MoneyBack> {
     all.map(|(amount, done)| MoneyBack { amount: money(amount), done }).collect()
 }
 
-/// The passes of an order. Empty if there are no pass keys yet, or the order cannot be read now: the page tries again.
-async fn passes(visit: &Visit, here: &OrderHere) -> Vec<Pass> {
-    let Ok(caller) = visit.known() else { return Vec::new() };
-    let id = here.order.order;
-    let found = patiently(|| visit.desk.see_passes(caller, id)).await;
-    let passes = found
-        .inspect_err(|problem| tracing::warn!(code = %problem.code(), "the passes of an order cannot be shown"))
-        .map(|(_, passes)| passes);
-    passes.unwrap_or_default().into_iter().map(|pass| values::pass(pass, here)).collect()
+/// The passes of an order, and the link to them. Empty if there are no pass keys yet, or the order cannot be read now: the
+/// page tries again.
+async fn passes(visit: &mut Visit, here: &OrderHere, opened: Opened) -> Vec<Pass> {
+    let (desk, id) = (visit.desk.clone(), here.order.order);
+    let (code, mut passes) = match (opened, visit.caller) {
+        (Opened::ByLink { code, passes }, _) => {
+            visit.details.ticket.by_link = true;
+            (Some(code), passes)
+        }
+        (Opened::ByOwner, Some(caller)) => match patiently(|| desk.see_passes(caller, id)).await {
+            Ok((_, passes)) => (desk.link_code_of(here).await.ok(), passes),
+            Err(problem) => {
+                tracing::warn!(code = %problem.code(), "the passes of an order cannot be shown");
+                (None, Vec::new())
+            }
+        },
+        (Opened::ByOwner, None) => (None, Vec::new()),
+    };
+    let layout = &here.showtime.layout;
+    let seat_of = |pass: &passes::Pass| if let Spot::Seat(seat) = pass.spot { Some(seat) } else { None };
+    passes.sort_by_cached_key(|pass| (pass.code.is_none(), seat_of(pass).map(|seat| listed_at(layout, seat))));
+    let mark = |pass| match layout.flags(seat_of(pass)?) {
+        flags if flags & SEAT_WHEELCHAIR != 0 => Some("wheelchair"),
+        flags => (flags & SEAT_COMPANION != 0).then_some("companion"),
+    };
+    visit.details.ticket.marks = passes.iter().map(mark).collect();
+    visit.details.ticket.link = code.map(|code| (desk.site().url(&short_link(&code)), code));
+    passes.into_iter().map(|pass| values::pass(pass, here)).collect()
+}
+
+/// What tickets say besides their seats.
+fn tell_of_tickets(visit: &mut Visit, OrderHere { order, showtime, .. }: &OrderHere, bill: Option<&OnTheBill>) {
+    let ticket = &mut visit.details.ticket;
+    (ticket.number, ticket.keep_seconds) = (order_number(order.order), keep_seconds(showtime, visit.desk.clock.now()));
+    let Some(bill) = bill else { return };
+    let doors_at = |minutes| Timestamp(showtime.starts_at().0.saturating_sub(u64::from(minutes) * 60_000));
+    let doors = facts(bill).doors.filter(|minutes| *minutes > 0);
+    ticket.doors_at = doors.map(|minutes| values::moment(doors_at(minutes), bill.zone(showtime.info.venue)));
+    visit.details.about.way = way(bill, showtime);
+}
+
+/// For how long a device should keep its copy of a page about this showtime.
+pub(super) fn keep_seconds(showtime: &Showtime, now: Timestamp) -> u64 {
+    (showtime.starts_at().0 / 1_000 + KEPT_SECS).saturating_sub(now.0 / 1_000)
 }

@@ -136,7 +136,7 @@ fn best_form(refused: Option<&Form>) -> BestForm {
 pub(super) fn hold_view(scene: &Scene, hold: &HoldView) -> Hold {
     Hold {
         hold: hold.hold.to_string(),
-        items: items(&hold.places, &scene.showtime),
+        items: items(&hold.places, hold.hold, &scene.showtime),
         total: money(hold.total),
         left: secs_until(hold.expires_at, scene.now),
         // Whether it can be extended is only known when the buyer asks for it.

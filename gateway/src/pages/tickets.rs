@@ -1,55 +1,86 @@
 //! All tickets of a visitor, and the lines in which they wait.
 
+use super::orders::keep_seconds;
 use super::scene::bill_of;
+use super::short_link::remembered;
 use super::values::{money, show};
 use super::visit::{FrameSettings, Visit, patiently};
-use crate::desk::quantity;
+use crate::desk::{left_of, quantity};
+use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use axum::response::Response;
-use http::StatusCode;
+use futures::future::join_all;
+use http::{HeaderMap, StatusCode};
 use std::collections::BTreeSet;
-use vestibule_engine::OrderState;
+use vestibule_engine::{Belongings, Money, OrderState};
 use vestibule_web::View;
 use vestibule_web::views::{MyTickets, Notice, OrderCard};
 
 /// `GET /tickets`
-pub(super) async fn show_all(visit: Visit) -> Result<Response, Problem> {
+pub(super) async fn show_all(visit: Visit, headers: HeaderMap) -> Result<Response, Problem> {
+    list(visit, &headers, StatusCode::OK).await
+}
+
+/// What the visitor has bought in this browser, and what links have opened in it.
+pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCode) -> Result<Response, Problem> {
     let desk = visit.desk.clone();
-    let (mut tickets, mut settings) = (MyTickets::default(), FrameSettings::default());
-    if let Some(caller) = visit.caller {
-        let (things, is_complete) = patiently(|| desk.see_everything(caller)).await?;
-        settings.notice = (!is_complete).then_some(Notice::Incomplete);
-        let mut waiting = BTreeSet::new();
-        let mut cards = Vec::new();
-        for order in things.orders {
-            // Orders that were never paid are not shown.
-            if matches!(order.state, OrderState::Canceled | OrderState::Expired) {
-                continue;
+    let (mut things, mut is_complete) = match visit.caller {
+        Some(caller) => patiently(|| desk.see_everything(caller)).await?,
+        None => (Belongings::default(), true),
+    };
+    let codes = remembered(&visit, headers);
+    for opened in join_all(codes.iter().map(|code| desk.open_link(code))).await {
+        match opened {
+            Ok((bought, _)) if things.orders.iter().any(|own| own.order == bought.order.order) => {}
+            Ok((bought, code)) => {
+                visit.details.ticket.paths.insert(bought.order.order.to_string(), short_link(&code));
+                things.orders.push(bought.order);
             }
-            let Ok(showtime) = desk.mirror.showtime(order.showtime).await else { continue };
-            let bill = bill_of(&desk, &showtime).await;
-            if order.state == OrderState::PendingPayment {
-                waiting.insert(order.showtime);
-            }
-            let card = OrderCard {
-                order: order.order.to_string(),
-                show: show(&showtime, bill.as_deref()),
-                quantity: quantity(&order.places),
-                total: money(order.total),
-                to_pay: order.state == OrderState::PendingPayment,
-                refunded: matches!(order.state, OrderState::RefundDue | OrderState::Refunded),
-            };
-            cards.push((showtime.info.starts_at, card));
-        }
-        // The next show first, past ones last.
-        let now = desk.clock.now();
-        cards.sort_by_key(|(starts_at, _)| (*starts_at < now, *starts_at));
-        tickets.orders = cards.into_iter().map(|(_, card)| card).collect();
-        for id in things.places.iter().filter(|id| !waiting.contains(id)) {
-            let Ok(showtime) = desk.mirror.showtime(*id).await else { continue };
-            let bill = bill_of(&desk, &showtime).await;
-            tickets.places.push(show(&showtime, bill.as_deref()));
+            Err(fault) => is_complete &= !fault.is_accident(),
         }
     }
-    visit.page(StatusCode::OK, &View::Tickets(tickets), settings).await
+
+    let (mut waiting, mut cards, mut bills, now) = (BTreeSet::new(), Vec::new(), Vec::new(), desk.clock.now());
+    // Orders that were never paid are not shown.
+    for order in things.orders.iter().filter(|order| !matches!(order.state, OrderState::Canceled | OrderState::Expired))
+    {
+        let Ok(showtime) = desk.mirror.showtime(order.showtime).await else { continue };
+        let bill = bill_of(&desk, &showtime).await;
+        // The status tells whether the show was called off.
+        is_complete &= showtime.status().await.is_ok();
+        visit.tell_change(&showtime, bill.as_deref());
+        let to_pay = order.state == OrderState::PendingPayment;
+        waiting.extend(to_pay.then_some(order.showtime));
+        let returned = Money { amount: order.refunded.amount + order.refund_due.amount, ..order.total };
+        let details = &mut visit.details.ticket;
+        details.returned.extend((returned.amount > 0).then(|| (order.order.to_string(), money(returned))));
+        details.keep_seconds = details.keep_seconds.max(keep_seconds(&showtime, now));
+        let card = OrderCard {
+            order: order.order.to_string(),
+            show: show(&showtime, bill.as_deref()),
+            quantity: quantity(&order.places),
+            total: money(if order.state == OrderState::Completed { left_of(order) } else { order.total }),
+            to_pay,
+            refunded: matches!(order.state, OrderState::RefundDue | OrderState::Refunded),
+        };
+        cards.push((showtime.starts_at(), card));
+        bills.extend(bill);
+    }
+    // The next show first, past ones last.
+    cards.sort_by_key(|(starts_at, _)| (*starts_at < now, *starts_at));
+    let mut tickets = MyTickets { orders: cards.into_iter().map(|(_, card)| card).collect(), ..MyTickets::default() };
+    for id in things.places.iter().filter(|id| !waiting.contains(id)) {
+        let Ok(showtime) = desk.mirror.showtime(*id).await else { continue };
+        let bill = bill_of(&desk, &showtime).await;
+        let is_off = showtime.status().await.is_ok() && showtime.particulars().cancellation.is_some();
+        tickets.places.extend((!is_off).then(|| show(&showtime, bill.as_deref())));
+        bills.extend(bill);
+    }
+    visit.tell_common_seller(&bills);
+    // A list with gaps must not take the place of the copy on the device.
+    if !is_complete || status != StatusCode::OK {
+        visit.details.ticket.keep_seconds = 0;
+    }
+    let settings = FrameSettings { notice: (!is_complete).then_some(Notice::Incomplete), ..FrameSettings::default() };
+    visit.page(status, &View::Tickets(tickets), settings).await
 }

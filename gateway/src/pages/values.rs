@@ -3,7 +3,7 @@
 use crate::desk::OrderHere;
 use crate::mirror::{Layout, OnTheBill, Showtime};
 use crate::passes::{self, Spot};
-use vestibule_engine::{CategoryCounts, Places, SeatId, Timestamp};
+use vestibule_engine::{CategoryCounts, HoldId, OrderId, Places, SeatId, Timestamp};
 use vestibule_web::views::{HoldItem, Moment, Money, Pass, PassState, PriceGroup, SeatName, Show};
 
 pub(super) fn money(money: vestibule_engine::Money) -> Money {
@@ -22,14 +22,14 @@ pub(super) fn secs_until(at: Timestamp, now: Timestamp) -> u64 {
 
 /// Event, time and venue of a showtime. Without `bill`, the event's title and the time zone are missing.
 pub(super) fn show(showtime: &Showtime, bill: Option<&OnTheBill>) -> Show {
-    let info = &showtime.info;
+    let (info, billing) = (&showtime.info, showtime.billing());
     Show {
         showtime: info.showtime.to_string(),
         event: Some(info.event.to_string()),
         title: bill.map(|bill| bill.event.details.title.clone()).unwrap_or_default(),
-        starts_at: moment(info.starts_at, bill.and_then(|bill| bill.zone(info.venue))),
-        venue: Some(showtime.layout.name.clone()),
-        city: Some(showtime.layout.city.clone()),
+        starts_at: moment(billing.starts_at, bill.and_then(|bill| bill.zone(info.venue))),
+        venue: Some(billing.venue.name.clone()),
+        city: Some(billing.venue.city.clone()),
     }
 }
 
@@ -53,11 +53,25 @@ fn seat_name(layout: &Layout, seat: SeatId) -> Option<SeatName> {
     Some(SeatName { section: section.name.clone(), row: row.to_owned(), seat: seat.number.clone() })
 }
 
-/// Seats and places with their prices.
-pub(super) fn items(places: &Places, showtime: &Showtime) -> Vec<HoldItem> {
-    let (layout, prices) = (&showtime.layout, &showtime.info.prices);
+/// The number of an order as people say it: its group, and its number there.
+pub(super) fn order_number(order: OrderId) -> String {
+    format!("{}-{:04}", order.group().0, order.counter())
+}
+
+/// Where a seat stands in a list: by row, and there by its number, wherever the numbers begin.
+pub(super) fn listed_at(layout: &Layout, seat: SeatId) -> impl Ord + use<> {
+    let number = seat_name(layout, seat).map(|name| (name.seat.len(), name.seat));
+    (layout.index.row_of(seat).map(|span| span.first), number)
+}
+
+/// Seats and places with the prices that they have in a hold.
+pub(super) fn items(places: &Places, hold: HoldId, showtime: &Showtime) -> Vec<HoldItem> {
+    let (layout, particulars) = (&showtime.layout, showtime.particulars());
+    let prices = particulars.prices_of(hold);
+    let mut seats = places.seats.clone();
+    seats.sort_by_cached_key(|&seat| listed_at(layout, seat));
     let price = |category: vestibule_engine::CategoryId| prices.get(usize::from(category.0)).copied();
-    let seats = places.seats.iter().filter_map(|&seat| {
+    let seats = seats.iter().filter_map(|&seat| {
         Some(HoldItem::Seat {
             id: layout.index.label(seat)?.to_owned(),
             name: seat_name(layout, seat)?,
@@ -74,8 +88,9 @@ pub(super) fn items(places: &Places, showtime: &Showtime) -> Vec<HoldItem> {
 }
 
 /// A pass with the name and price of its place, and the name of the guest.
-pub(super) fn pass(pass: passes::Pass, OrderHere { name, showtime, .. }: &OrderHere) -> Pass {
-    let (layout, prices) = (&showtime.layout, &showtime.info.prices);
+pub(super) fn pass(pass: passes::Pass, OrderHere { order, name, showtime }: &OrderHere) -> Pass {
+    let (layout, particulars) = (&showtime.layout, showtime.particulars());
+    let prices = particulars.prices_of(order.hold);
     let (seat, area, category) = match pass.spot {
         Spot::Seat(id) => (seat_name(layout, id), None, layout.index.category(id)),
         Spot::InArea(id, _) => {

@@ -94,7 +94,7 @@ fn answer(status: StatusCode, done: &Done<HeldHere>) -> Result<Response, Problem
 }
 
 fn body_of(HeldHere { hold, showtime }: &HeldHere) -> HoldBody {
-    HoldBody::new(hold, showtime.seating())
+    HoldBody::new(hold, showtime.seating(showtime.particulars().prices_of(hold.hold)))
 }
 
 /// Sets a cookie so that the next page of the browser shows what its script has just changed.

@@ -1,6 +1,8 @@
 //! The JSON calls of the public API, one file for each kind of resource.
 
+mod about;
 mod admin;
+mod amend;
 mod areas;
 mod auth;
 mod blocks;
@@ -16,6 +18,7 @@ mod preview;
 mod queue;
 mod reports;
 mod seats;
+mod short_links;
 mod showtimes;
 mod steering;
 mod venues;
@@ -44,17 +47,27 @@ table! {
     POST "/venues" House => venues::create;
     POST "/venues/preview" House => preview::show;
     GET "/venues/{venue}/seatmap" Anybody => venues::seat_map;
+    PATCH "/venues/{venue}" House => about::change_venue;
+    PATCH "/seller" House => about::change_seller;
     GET "/events" Anybody => events::list;
     POST "/events" House => events::create;
     GET "/events/{event}" Anybody => events::show;
     PATCH "/events/{event}" House => events::update;
     DELETE "/events/{event}" House => events::delete;
+    GET "/events/{event}/about" Anybody => about::show;
+    POST "/events/{event}/facts" House => about::set_facts;
+    POST "/events/{event}/picture" House => about::set_picture;
+    DELETE "/events/{event}/picture" House => about::remove_picture;
     POST "/showtimes" House => showtimes::create;
     GET "/showtimes/{showtime}" Anybody => showtimes::show;
     PATCH "/showtimes/{showtime}" House => drafts::change;
     DELETE "/showtimes/{showtime}" House => drafts::discard;
     POST "/showtimes/{showtime}/publish" House => showtimes::publish;
     POST "/showtimes/{showtime}/copy" House => drafts::copy;
+    POST "/showtimes/{showtime}/move" House => amend::move_to;
+    PATCH "/showtimes/{showtime}/prices" House => amend::change_prices;
+    POST "/showtimes/{showtime}/cancel" House => amend::cancel;
+    GET "/showtimes/{showtime}/repayment" House => amend::repayment;
     GET "/drafts" House => drafts::list;
     PATCH "/showtimes/{showtime}/sale" House => showtimes::update_sale;
     GET "/showtimes/{showtime}/report" House => reports::figures;
@@ -96,6 +109,8 @@ table! {
     GET "/orders/{order}" OwnerOrHouse => orders::show;
     PATCH "/orders/{order}" House => box_office::readdress;
     POST "/orders/{order}/link" House => box_office::link;
+    GET "/orders/{order}/short-link" OwnerOrHouse => short_links::show;
+    POST "/orders/{order}/short-link" OwnerOrHouse => short_links::renew;
     GET "/orders/{order}/passes" OwnerOrHouse => orders::passes;
     POST "/orders/{order}/cancel" Owner => orders::cancel;
     POST "/orders/{order}/payments" Owner => orders::pay;

@@ -108,8 +108,9 @@ fn answer(status: StatusCode, order: &OrderHere, was_replayed: bool) -> Result<R
 }
 
 fn pass_body(pass: Pass, OrderHere { order, name, showtime }: &OrderHere) -> PassBody {
-    let layout = &showtime.layout;
-    let named = |id: &str, category: CategoryId| SeatBody::new(id, category, showtime.seating());
+    let (layout, particulars) = (&showtime.layout, showtime.particulars());
+    let seating = showtime.seating(particulars.prices_of(order.hold));
+    let named = |id: &str, category: CategoryId| SeatBody::new(id, category, seating);
     let (seat, area) = match pass.spot {
         Spot::Seat(id) => {
             let seat = layout.index.label(id).zip(layout.index.category(id));
@@ -147,5 +148,5 @@ fn refund_of(input: RefundInput) -> Result<(Part, bool, String), Problem> {
 }
 
 pub(super) fn order_body(OrderHere { order, name, showtime }: &OrderHere) -> OrderBody {
-    OrderBody::new(order, name.as_deref(), showtime.seating())
+    OrderBody::new(order, name.as_deref(), showtime.seating(showtime.particulars().prices_of(order.hold)))
 }

@@ -15,6 +15,7 @@ use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode};
 use std::sync::Arc;
 use vestibule_api::Code;
+use vestibule_api::bodies::amend::{CancellationBody, MovedBody};
 use vestibule_api::bodies::drafts::PublishInput;
 use vestibule_api::bodies::sale::{SaleBody, SaleInput};
 use vestibule_api::bodies::showtimes::{MadeShowtime, ShowtimeBody, ShowtimeInput};
@@ -64,22 +65,27 @@ pub(super) async fn show(
 }
 
 /// Answers with a showtime that is on sale, or was.
-async fn describe(desk: &Desk, id: ShowtimeId) -> Result<Response, Problem> {
+pub(super) async fn describe(desk: &Desk, id: ShowtimeId) -> Result<Response, Problem> {
     let showtime = desk.mirror.showtime(id).await?;
     let status = showtime.status().await?;
-    let info = &showtime.info;
+    let (info, billing, particulars) = (&showtime.info, showtime.billing(), showtime.particulars());
     let body = ShowtimeBody {
         showtime_id: id.to_string(),
         event_id: info.event.to_string(),
         venue_id: info.venue.to_string(),
         organisation_id: info.organisation.to_string(),
         seat_map_version: info.seat_map_version,
-        starts_at: Time(info.starts_at),
-        prices: price_list(&showtime.layout.map, &info.prices),
+        starts_at: Time(billing.starts_at),
+        prices: price_list(&showtime.layout.map, &particulars.prices),
         sale: sale_body(&desk.see_settings(&showtime, &status).await?),
         state: status.view.state.as_str(),
         seats: showtime.layout.index.seat_count(),
         group: showtime.group().0,
+        moved: billing.moved.clone().map(|it| MovedBody { from: Time(it.from), at: Time(it.at), reason: it.reason }),
+        cancellation: particulars
+            .cancellation
+            .clone()
+            .map(|it| CancellationBody { at: Time(it.at), reason: it.reason }),
     };
     let body = serde_json::to_vec(&body).map_err(Problem::internal)?;
     let response = json_bytes(StatusCode::OK, body.into(), HeaderValue::from_static("public, max-age=1"));

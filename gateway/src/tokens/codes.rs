@@ -10,7 +10,7 @@ use aws_lc_rs::hmac;
 use vestibule_engine::{ShowtimeId, Timestamp};
 
 /// Crockford's base 32: it leaves out letters that look like others.
-const LETTERS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+pub(super) const LETTERS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 /// The number of letters after the name, in groups of four.
 const LETTERS_LEN: u32 = 24;
 /// The bits of the HMAC. The expiry is in the 30 bits above.
@@ -24,17 +24,21 @@ fn seal(key: &hmac::Key, showtime: ShowtimeId, channel: &str, minutes: u128) -> 
     first >> (128 - SEAL_LEN)
 }
 
+/// The value of a letter as somebody has typed it.
+pub(super) fn digit(letter: char) -> Option<u8> {
+    let letter = match letter.to_ascii_uppercase() {
+        'O' => '0',
+        'I' | 'L' => '1',
+        letter => letter,
+    };
+    LETTERS.iter().position(|&known| char::from(known) == letter).map(|digit| digit as u8)
+}
+
 /// The channel that a code names, and the value of its letters.
 fn parse(code: &str) -> Option<(&str, u128)> {
     let (mut value, mut count) = (0, 0);
     for (at, letter) in code.char_indices().rev().filter(|(_, letter)| !matches!(letter, '-' | ' ')) {
-        let letter = match letter.to_ascii_uppercase() {
-            'O' => '0',
-            'I' | 'L' => '1',
-            letter => letter,
-        };
-        let digit = LETTERS.iter().position(|&known| char::from(known) == letter)?;
-        value |= (digit as u128) << (5 * count);
+        value |= u128::from(digit(letter)?) << (5 * count);
         count += 1;
         if count == LETTERS_LEN {
             return Some((code[..at].trim_matches(['-', ' ']), value));

@@ -1,6 +1,6 @@
 //! Makes and checks tokens, with the keys that all gateways share.
 
-use super::caller::Caller;
+use super::caller::{Caller, Grant};
 use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, SIGNED_IN, TICKET, mark};
 use super::ring::{KeyRing, make_keys};
 use super::verify::verify;
@@ -149,6 +149,9 @@ impl Tokens {
             Ok(verified) => return Ok(verified),
             Err(fault) => fault,
         };
+        if fault == TokenFault::Expired {
+            return self.outlived(&ring, token).await?.ok_or(fault.into());
+        }
         // Another gateway may have installed a key since.
         let known = self.known.read().clone();
         if fault == TokenFault::UnknownKey
@@ -159,6 +162,21 @@ impl Tokens {
             return self.check(&ring, token).map_err(Fault::from);
         }
         Err(fault.into())
+    }
+
+    /// A token that has expired with its show, if that show was moved and is not over yet.
+    async fn outlived(&self, ring: &KeyRing, token: &str) -> Result<Option<Verified>, Fault> {
+        let verified = verify(token, ring, &self.config.issuer, self.clock.now(), Duration::from_secs(LIFE_SECS_MAX));
+        let Some(verified) = verified.ok().filter(|verified| self.config.guests || !verified.caller.is_guest) else {
+            return Ok(None);
+        };
+        let (Grant::Ticket { showtime, .. } | Grant::Place { showtime, .. }) = verified.caller.grant else {
+            return Ok(None);
+        };
+        let billing = self.cluster.billing(showtime, Consistency::AppliedMin(0)).await?;
+        let moved = billing.filter(|billing| billing.moved.is_some());
+        let ends = moved.map(|billing| (billing.starts_at.0 / 1_000).saturating_add(AFTER_SHOW_SECS));
+        Ok(ends.filter(|ends| *ends > self.now_secs()).map(|expires_at| Verified { expires_at, ..verified }))
     }
 
     fn check(&self, ring: &KeyRing, token: &str) -> Result<Verified, TokenFault> {

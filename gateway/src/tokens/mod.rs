@@ -21,8 +21,10 @@ mod claims;
 mod codes;
 mod issuer;
 mod ring;
+mod short_links;
 mod verify;
 
 pub(crate) use caller::{Caller, Grant, Organiser};
 pub(crate) use issuer::{PlaceGrant, Tokens};
+pub(crate) use short_links::LinkKey;
 pub(crate) use verify::Verified;

@@ -4,6 +4,8 @@
 
 mod support;
 
+mod about;
+mod amend;
 mod box_office;
 mod buyers;
 mod catalogue;

@@ -8,14 +8,14 @@ use vestibule_web::views::{
 };
 
 /// A new sample like the one called `base`.
-fn like<'a>(samples: &'a mut Vec<Sample>, base: &str, name: &str) -> &'a mut Sample {
+pub(super) fn like<'a>(samples: &'a mut Vec<Sample>, base: &str, name: &str) -> &'a mut Sample {
     let base = samples.iter().find(|sample| sample.name == base).unwrap_or_else(|| panic!("no sample {base}"));
     samples.push(Sample { name: name.to_owned(), ..base.clone() });
     samples.last_mut().expect("it was just added")
 }
 
 /// The details of a new sample, which is called `base-what`.
-fn with<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut Details {
+pub(super) fn with<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut Details {
     &mut like(samples, base, &format!("{base}-{what}")).details
 }
 

@@ -1,5 +1,7 @@
 //! Every page in every state, with data of an invented venue. The gallery shows them, and the tests use them.
 
+#[path = "about.rs"]
+mod about;
 #[path = "api.rs"]
 mod api;
 #[path = "box_office.rs"]
@@ -137,6 +139,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
         add(&format!("notice-{name}"), View::Line(line(waiting())), &move |frame| frame.notice = Some(notice.clone()));
     }
     details::add_all(&mut samples);
+    about::add_all(&mut samples);
     samples
 }
 

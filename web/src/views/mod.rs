@@ -1,6 +1,7 @@
 //! The data of each page, as plain owned values. Texts, HTML and the formats of money and time are made by this crate:
 //! views have amounts in minor units, times in UTC, remaining seconds, and the organisers' texts unchanged.
 
+mod amend;
 mod api;
 mod box_office;
 mod catalogue;
@@ -19,6 +20,7 @@ mod seats;
 mod terms;
 mod values;
 
+pub use amend::{ChangeShow, DescribeShow, Forms, Repayment};
 pub use api::{ApiAnswer, ApiCall, ApiGroup, ApiMember, ApiPage, ApiProblem, ApiRule};
 pub use box_office::{
     Fact, FoundOrder, FoundOrders, Happened, HouseOrder, OrderDone, Outcome, RefundQuestion, RefundRow, Search,
@@ -102,4 +104,10 @@ pub enum View {
     SaleTerms(SaleTerms),
     /// The HTTP calls, for those who write programs (`/api/docs`).
     Api(ApiPage),
+    /// A showtime that was called off (`/showtimes/{showtime}`). The reason is in the details.
+    Canceled(Show),
+    /// Moves a showtime, changes its prices, or calls it off (`/organiser/showtimes/{showtime}/change`).
+    ChangeShow(ChangeShow),
+    /// What buyers read of a show (`/organiser/showtimes/{showtime}/about`).
+    DescribeShow(DescribeShow),
 }

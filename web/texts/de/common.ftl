@@ -18,8 +18,8 @@ left = Frei
 price-from = ab { $price }
 price-range = { $low } bis { $high }
 people = { $count ->
-    [one] { $count } Mensch
-   *[other] { $count } Menschen
+    [one] { $count } Person
+   *[other] { $count } Personen
 }
 seats = { $count ->
     [0] Keine Plätze
@@ -34,12 +34,12 @@ seats-left = { $count ->
 only-accessible = Es gibt nur noch Rollstuhl- und Begleitplätze.
 seat-name = { $section }, Reihe{"\u00A0"}{ $row }, Platz{"\u00A0"}{ $seat }
 places = { $quantity ->
-    [one] { $quantity } Platz, { $area }
-   *[other] { $quantity } Plätze, { $area }
+    [one] { $quantity } Karte, { $area }
+   *[other] { $quantity } Karten, { $area }
 }
 choose-seats = Plätze wählen
-other-evenings = Andere Vorstellungen
-other-evenings-see = Andere Vorstellungen ansehen
+other-evenings = Andere Termine
+other-evenings-see = Andere Termine ansehen
 home-see = Zum Spielplan
 
 ## Zeiten
@@ -97,12 +97,12 @@ notice-canceled = Die Bestellung ist storniert. Es wurde nichts abgebucht.
 notice-not_open = Das geht gerade nicht: Der Verkauf ist nicht geöffnet.
 notice-not_open-next = Es hat sich nichts geändert.
 notice-order_over = Diese Bestellung lässt sich nicht mehr ändern.
-notice-order_over-next = Sie ist schon bezahlt, storniert oder abgelaufen. Unten sehen Sie, wie es um sie steht.
-notice-busy = Gerade sind sehr viele Menschen hier.
-notice-busy-next = Es hat sich nichts geändert. Bitte drücken Sie den Knopf gleich noch einmal.
+notice-order_over-next = Sie ist schon bezahlt, storniert oder abgelaufen. Den aktuellen Stand sehen Sie unten.
+notice-busy = Gerade ist der Andrang sehr groß.
+notice-busy-next = Es hat sich nichts geändert. Bitte versuchen Sie es gleich noch einmal.
 notice-unknown = Wir haben nicht rechtzeitig eine Antwort bekommen.
-notice-unknown-next = Bitte drücken Sie den Knopf noch einmal. Es geschieht nicht doppelt.
-notice-as_of = So stand es um { $when }.
+notice-unknown-next = Bitte versuchen Sie es noch einmal. Es wird nichts doppelt ausgeführt.
+notice-as_of = Stand: { $when }.
 notice-as_of-next = Der Verkauf dieser Vorstellung antwortet gerade nicht. Niemand verliert seine Wartenummer, und diese Seite versucht es von selbst wieder.
 notice-incomplete = Hier fehlen vielleicht einige Ihrer Karten.
 notice-incomplete-next = Sie sind nicht verloren: Ein Teil der Kasse antwortet gerade nicht. Bitte öffnen Sie diese Seite in einigen Minuten noch einmal.

@@ -27,20 +27,20 @@ seats = { $count ->
    *[other] { $count } seats
 }
 seats-left = { $count ->
-    [0] No seats are left.
-    [one] { $count } seat is left.
-   *[other] { $count } seats are left.
+    [0] No seats left.
+    [one] { $count } seat left.
+   *[other] { $count } seats left.
 }
 only-accessible = Only wheelchair spaces and companion seats are left.
 seat-name = { $section }, row{"\u00A0"}{ $row }, seat{"\u00A0"}{ $seat }
 places = { $quantity ->
-    [one] { $quantity } place, { $area }
-   *[other] { $quantity } places, { $area }
+    [one] { $quantity } ticket, { $area }
+   *[other] { $quantity } tickets, { $area }
 }
 choose-seats = Choose seats
-other-evenings = Other evenings
-other-evenings-see = See other evenings
-home-see = See what is on
+other-evenings = Other dates
+other-evenings-see = See other dates
+home-see = See what’s on
 
 ## Times
 
@@ -94,19 +94,19 @@ say-left-30 = 30 seconds left
 ## How a form went
 
 notice-canceled = The order is cancelled. Nothing was charged.
-notice-not_open = This is not possible just now: the sale is not open.
+notice-not_open = That is not possible right now because the sale is not open.
 notice-not_open-next = Nothing was changed.
 notice-order_over = This order can no longer be changed.
-notice-order_over-next = It was paid, cancelled or ended before. Below you see how it stands.
-notice-busy = Very many people are here just now.
+notice-order_over-next = It has already been paid or cancelled, or has expired. Its current state is below.
+notice-busy = We are very busy right now.
 notice-busy-next = Nothing was changed. Please press the button again in a moment.
-notice-unknown = No answer came in time.
-notice-unknown-next = Please press the button again. It will not happen twice.
-notice-as_of = This is how it stood at { $when }.
-notice-as_of-next = The sale of this show gives no answer just now. Nobody loses their place, and this page tries again by itself.
+notice-unknown = We did not get an answer in time.
+notice-unknown-next = Please press the button again. Nothing will happen twice.
+notice-as_of = Last updated at { $when }.
+notice-as_of-next = We cannot reach this sale right now. Nobody loses their place, and this page keeps trying.
 notice-incomplete = Some of your tickets may be missing here.
-notice-incomplete-next = They are not lost: a part of the box office gives no answer just now. Please open this page again in a few minutes.
+notice-incomplete-next = They are not lost: we cannot reach part of the box office right now. Please try again in a few minutes.
 notice-other = That did not work.
 notice-other-next = Nothing was changed. Please try again.
-notice-short_of_memory = There is no room for anything new just now.
-notice-short_of_memory-next = Nothing was changed, and what is on sale sells on. The servers are short of memory: please tell whoever runs them.
+notice-short_of_memory = There is no room for anything new right now.
+notice-short_of_memory-next = Nothing was changed, and current sales carry on. The servers are short of memory: please tell whoever runs them.

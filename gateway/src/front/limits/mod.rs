@@ -11,11 +11,12 @@ mod proxies;
 mod spent;
 
 use crate::desk::Desk;
+use crate::http::links::SHORT_LINKS;
 use crate::http::problem::Problem;
 use axum::extract::{ConnectInfo, Request};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
-use http::{HeaderMap, HeaderName, HeaderValue, Method};
+use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode};
 pub(crate) use proxies::Proxies;
 use proxies::is_forwarded;
 use spent::{Refused, Spent};
@@ -25,6 +26,8 @@ use vestibule_api::Code;
 
 /// As how many requests one counts that changes something or makes a guest.
 const CHANGE: u32 = 10;
+/// How many wrong links to tickets an address may try in a minute. People mistype, and many may share an address.
+const GUESSES: u32 = 20;
 /// Many people may share an address, and are refused together: they are spread over so many seconds.
 const SPREAD_SECS: u128 = 10;
 /// Paths that count as nothing. A page without its styles and scripts is worse than none, and whoever looks after the
@@ -38,6 +41,7 @@ const RATE_LIMIT_POLICY: HeaderName = HeaderName::from_static("ratelimit-policy"
 pub(crate) struct Limits {
     proxies: Proxies,
     spent: Spent,
+    guessed: Spent,
     policy: HeaderValue,
     has_warned: AtomicBool,
 }
@@ -47,7 +51,8 @@ impl Limits {
     pub(crate) fn new(per_minute: u32, proxies: Proxies, salt: u64) -> Self {
         let per_minute = per_minute.max(CHANGE);
         let policy = quota_header(format!("\"address\";q={per_minute};w=60"));
-        Self { proxies, spent: Spent::new(per_minute, salt), policy, has_warned: AtomicBool::new(false) }
+        let (spent, guessed) = (Spent::new(per_minute, salt), Spent::new(GUESSES, salt));
+        Self { proxies, spent, guessed, policy, has_warned: AtomicBool::new(false) }
     }
 
     /// The address from which a request was sent. `None` if it is not known, or was named as a proxy.
@@ -96,9 +101,15 @@ pub(crate) async fn limit(desk: &Desk, limits: Option<&Limits>, request: Request
     let count = count_of(request.method(), request.uri().path());
     let sender = if count == 0 { None } else { limits.sender(&request) };
     let Some(address) = sender else { return next.run(request).await };
-    match limits.spent.take(address, count) {
+    let is_link = request.uri().path().starts_with(SHORT_LINKS);
+    let may_guess = if is_link { limits.guessed.has_left(address) } else { Ok(()) };
+    match may_guess.and_then(|()| limits.spent.take(address, count)) {
         Ok(left) => {
             let mut response = next.run(request).await;
+            if is_link && response.status() == StatusCode::NOT_FOUND {
+                // Another guess may have taken the last of the quota meanwhile.
+                let _ = limits.guessed.take(address, 1);
+            }
             limits.tell(left, response.headers_mut());
             response
         }

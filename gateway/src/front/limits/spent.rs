@@ -46,6 +46,11 @@ impl Spent {
         Self { sets, salt, each: WINDOW / per_minute, began: Instant::now() }
     }
 
+    /// Refuses an address that has no request left.
+    pub(super) fn has_left(&self, address: IpAddr) -> Result<(), Refused> {
+        if self.take(address, 0)? == 0 { Err(Refused { left: 0, wait: self.each }) } else { Ok(()) }
+    }
+
     /// Takes so many requests from the quota of an address. Returns how many are left.
     pub(super) fn take(&self, address: IpAddr, count: u32) -> Result<u64, Refused> {
         let (key, now) = (key_of(address), self.began.elapsed());

@@ -4,9 +4,13 @@
 //! `console`: one showtime while it sells, with its `course` over time. `orders`: finds orders, and `order`: shows one
 //! of them, with the `question` before a refund. `report`: sales and guests. `seats`: blocked seats. `terms`: the
 //! settings of a sale that can be changed later. `seen`: tells of changes that somebody else has made meanwhile.
+//! `change`: moves, reprices or cancels a showtime, and `about`: what buyers read of it; both send only what was `edited`.
 
+pub(super) mod about;
+pub(super) mod change;
 pub(super) mod console;
 mod course;
+mod edited;
 pub(super) mod evenings;
 mod fields;
 mod figures;

@@ -181,7 +181,7 @@ async fn draw(id: OrderId, caller: Caller, mut visit: Visit, extras: Extras) -> 
         called,
         standing: standing(&order),
         total: money(order.total),
-        items: items(&order.places, &showtime),
+        items: items(&order.places, order.hold, &showtime),
         left: left(&order).map(money),
         history,
         link,

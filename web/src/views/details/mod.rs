@@ -1,10 +1,12 @@
 //! What pages show besides their views.
 
+mod about;
 mod line;
 mod office;
 mod pay;
 mod seats;
 
+pub use about::*;
 pub use line::*;
 pub use office::*;
 pub use pay::*;
@@ -18,6 +20,10 @@ use std::collections::BTreeMap;
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Details {
+    /// What is told of shows and their seller.
+    pub about: About,
+    /// For the pages of tickets.
+    pub ticket: TicketDetails,
     /// For the page of the line.
     pub line: LineDetails,
     /// For the page of a draw.

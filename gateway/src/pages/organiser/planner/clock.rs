@@ -12,7 +12,7 @@ const REGIONS: [&str; 8] =
     ["Africa/", "America/", "Asia/", "Atlantic/", "Australia/", "Europe/", "Indian/", "Pacific/"];
 
 /// All zones that are offered, by name.
-pub(super) static ZONES: LazyLock<Vec<String>> = LazyLock::new(|| {
+pub(in crate::pages::organiser) static ZONES: LazyLock<Vec<String>> = LazyLock::new(|| {
     let bundled = TimeZoneDatabase::bundled();
     let names = bundled.available().map(|name| name.as_str().to_owned());
     let mut names: Vec<String> = names.filter(|name| REGIONS.iter().any(|region| name.starts_with(region))).collect();

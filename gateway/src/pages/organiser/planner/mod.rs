@@ -16,7 +16,7 @@ pub(crate) mod handlers;
 mod limits;
 mod others;
 mod page;
-mod prices;
+pub(super) mod prices;
 mod publish;
 mod questions;
 mod review;

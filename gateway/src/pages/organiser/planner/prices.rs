@@ -13,7 +13,7 @@ use vestibule_web::minor_digits;
 use vestibule_web::views::{CurrencyChoice, PriceField, PricesStep, Wrong};
 
 /// An amount in minor units, from what people write: `72`, `72.50`, `72,50 €`.
-fn amount_of(text: &str, code: &str) -> Result<i64, Wrong> {
+pub(in crate::pages::organiser) fn amount_of(text: &str, code: &str) -> Result<i64, Wrong> {
     match Price::typed(text, code, minor_digits(code)) {
         Ok(amount) if amount <= PRICE_MAX => Ok(amount),
         Err(PriceFault::Currency) => Err(Wrong::Currency),
@@ -21,7 +21,7 @@ fn amount_of(text: &str, code: &str) -> Result<i64, Wrong> {
     }
 }
 
-fn write_amount(amount: i64, digits: u32) -> String {
+pub(in crate::pages::organiser) fn write_amount(amount: i64, digits: u32) -> String {
     let unit = 10_i64.pow(digits);
     match digits {
         0 => amount.to_string(),

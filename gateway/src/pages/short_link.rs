@@ -1,0 +1,80 @@
+//! The short link that opens the tickets of an order in any browser.
+//!
+//! It needs no cookie, so it also works in the browser of a chat program. A cookie remembers the links that were opened, so
+//! that "My tickets" lists them.
+
+use super::form::Form;
+use super::orders::{Opened, order_page, order_path};
+use super::tickets::list;
+use super::visit::{Visit, patiently};
+use crate::http::extract::{Id, Query};
+use crate::http::links::short_link;
+use crate::http::problem::Problem;
+use crate::http::session::{cookie, set_cookie};
+use axum::extract::Path;
+use axum::response::Response;
+use http::{HeaderMap, StatusCode};
+use vestibule_api::Code;
+use vestibule_engine::OrderId;
+
+const COOKIE: &str = "links";
+/// How many links a browser remembers, the newest first.
+const LINKS_MAX: usize = 12;
+/// As long as browsers keep a cookie: 400 days.
+const COOKIE_SECS: u64 = 400 * 24 * 60 * 60;
+/// No code is longer, even with spaces.
+const TYPED_LEN_MAX: usize = 60;
+
+/// `GET /t/{code}`
+pub(super) async fn open(
+    Path(typed): Path<String>,
+    mut visit: Visit,
+    headers: HeaderMap,
+    query: Query,
+) -> Result<Response, Problem> {
+    let desk = visit.desk.clone();
+    let (bought, code) = match patiently(|| desk.open_link(&typed)).await {
+        Ok(opened) => opened,
+        Err(problem) if matches!(problem.status(), StatusCode::NOT_FOUND | StatusCode::GONE) => {
+            let typed = typed.chars().take(TYPED_LEN_MAX).collect();
+            visit.details.ticket.wrong_code = Some((typed, problem.code() == Code::LinkOver));
+            return list(visit, &headers, problem.status()).await;
+        }
+        Err(problem) => return Err(problem),
+    };
+    // The browser keeps its copy under one address.
+    if typed != code {
+        return visit.go_on(&short_link(&code), None, None);
+    }
+    let others = remembered(&visit, &headers).into_iter().filter(|other| *other != code);
+    let all: Vec<String> = std::iter::once(code.clone()).chain(others).take(LINKS_MAX).collect();
+    visit.keep(set_cookie(COOKIE, &all.join("."), COOKIE_SECS, &desk.site())?);
+    let (here, passes) = patiently(|| desk.with_passes((*bought).clone())).await?;
+    visit.details.ticket.gift = query.text("gift").is_some();
+    order_page(visit, &here, Opened::ByLink { code, passes }, None).await
+}
+
+/// `GET /t?code=`: a code that was typed, or a whole link that was pasted.
+pub(super) async fn typed(visit: Visit, query: Query) -> Result<Response, Problem> {
+    let last = query.text("code").unwrap_or_default().split('?').next().and_then(|link| link.rsplit('/').next());
+    let letters = last.unwrap_or_default().chars().filter(|letter| letter.is_ascii_alphanumeric() || *letter == '-');
+    let code: String = letters.take(TYPED_LEN_MAX).collect();
+    visit.go_on(&if code.is_empty() { "/tickets".to_owned() } else { short_link(&code) }, None, None)
+}
+
+/// `POST /orders/{order}/link`: the buyer replaces the link.
+pub(super) async fn renew(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result<Response, Problem> {
+    let (desk, caller) = (visit.desk.clone(), visit.known()?);
+    let done = patiently(|| desk.renew_link(caller, id, &form.key)).await?;
+    visit.go_on(&format!("{}?renewed=1#link", order_path(id)), Some((id.group(), done.index)), None)
+}
+
+/// The codes of the links that this browser has opened.
+pub(super) fn remembered(visit: &Visit, headers: &HeaderMap) -> Vec<String> {
+    let codes = cookie(headers, COOKIE, &visit.desk.site()).unwrap_or_default();
+    let is_code = |code: &&str| {
+        (1..=TYPED_LEN_MAX).contains(&code.len())
+            && code.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
+    };
+    codes.split('.').filter(is_code).take(LINKS_MAX).map(str::to_owned).collect()
+}

@@ -1,0 +1,90 @@
+//! The codes in links to tickets, short enough to be read out: `0070-0001-7Q2M-X9AB-CDEF`.
+//!
+//! A code names its generation and its order, and ends in 60 bits of an HMAC over both. So a guess is refused without a
+//! question to the order's group, which only knows the generation that counts. The key is derived from the first pass key,
+//! which is never retired: a link must last until the show.
+
+use super::codes::{LETTERS, digit};
+use aws_lc_rs::constant_time::verify_slices_are_equal;
+use aws_lc_rs::hmac;
+use vestibule_engine::{GroupId, OrderId, PassKey};
+
+/// The letters of the seal, and the least of the order's counter.
+const SEAL_LEN: usize = 12;
+const COUNTER_LEN_MIN: usize = 5;
+/// Those of the generation and the group, with which a code begins.
+const HEAD_LEN: usize = 3;
+/// A counter has 48 bits.
+const LEN_MAX: usize = HEAD_LEN + 10 + SEAL_LEN;
+
+/// Makes and checks codes.
+#[derive(Clone)]
+pub(crate) struct LinkKey(hmac::Key);
+
+/// The last `len` letters of a number.
+fn letters(value: u64, len: usize) -> impl Iterator<Item = char> {
+    (0..len).rev().map(move |place| char::from(LETTERS[(value >> (5 * place)) as usize % LETTERS.len()]))
+}
+
+impl LinkKey {
+    pub(crate) fn new(first: &PassKey) -> Self {
+        let derived = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, &first.seed), b"links to tickets");
+        Self(hmac::Key::new(hmac::HMAC_SHA256, derived.as_ref()))
+    }
+
+    pub(crate) fn code(&self, order: OrderId, generation: u8) -> String {
+        let tag = hmac::sign(&self.0, &[&order.0.to_be_bytes()[..], &[generation]].concat());
+        let seal = tag.as_ref().iter().take(8).fold(0, |bits, &byte| bits << 8 | u64::from(byte));
+        let counter_len = (u64::BITS - order.counter().leading_zeros()).div_ceil(5) as usize;
+        // Shards are numbered from 1 to 1,024.
+        let head = u64::from(generation) << 10 | u64::from(order.group().0.saturating_sub(1));
+        let all = letters(head, HEAD_LEN).chain(letters(order.counter(), counter_len.max(COUNTER_LEN_MIN)));
+        let mut code = String::new();
+        for (place, letter) in all.chain(letters(seal, SEAL_LEN)).enumerate() {
+            code.extend((place > 0 && place % 4 == 0).then_some('-'));
+            code.push(letter);
+        }
+        code
+    }
+
+    /// The order and the generation of a code that we have made, however it was typed.
+    pub(crate) fn read(&self, typed: &str) -> Option<(OrderId, u8)> {
+        let given = digits(typed).filter(|digits| (HEAD_LEN + SEAL_LEN..=LEN_MAX).contains(&digits.len()))?;
+        let value = |digits: &[u8]| digits.iter().fold(0, |value, &digit| value << 5 | u64::from(digit));
+        let counter = Some(value(&given[HEAD_LEN..given.len() - SEAL_LEN])).filter(|counter| *counter < 1 << 48)?;
+        let (order, generation) = (OrderId::new(GroupId(value(&given[1..HEAD_LEN]) as u32 + 1), counter), given[0]);
+        verify_slices_are_equal(&digits(&self.code(order, generation))?, &given).ok()?;
+        Some((order, generation))
+    }
+}
+
+fn digits(typed: &str) -> Option<Vec<u8>> {
+    typed.chars().filter(|letter| !matches!(letter, '-' | ' ')).take(LEN_MAX + 1).map(digit).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use vestibule_engine::Timestamp;
+
+    #[test]
+    fn a_code_opens_its_order_and_no_letter_can_be_changed() {
+        let [key, other] =
+            [7, 8].map(|seed| LinkKey::new(&PassKey { number: 1, seed: [seed; 32], created_at: Timestamp(0) }));
+        for (group, counter, generation) in [(1, 1, 0), (1_024, (1 << 25) - 1, 31), (8, (1 << 48) - 1, 3)] {
+            let order = OrderId::new(GroupId(group), counter);
+            let code = key.code(order, generation);
+            assert!(code.len() == 24 || counter >= 1 << 25, "{code}");
+            let typed = code.replace('-', " ").to_lowercase().replace('0', "o").replace('1', "l");
+            assert_eq!([key.read(&code), key.read(&typed)], [Some((order, generation)); 2], "{code}");
+            assert_eq!(other.read(&code), None);
+            for (at, letter) in code.char_indices().filter(|(_, letter)| *letter != '-') {
+                let changed = format!("{}{}{}", &code[..at], if letter == '7' { '8' } else { '7' }, &code[at + 1..]);
+                assert_eq!(key.read(&changed), None, "{changed}");
+            }
+        }
+        for typed in ["", "-", &"Z".repeat(15), &"Z".repeat(25), &"0".repeat(10_000), "ÄÖÜ0-0000-0000-0000-0000"] {
+            assert_eq!(key.read(typed), None);
+        }
+    }
+}

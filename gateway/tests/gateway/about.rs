@@ -1,0 +1,184 @@
+//! What a show tells, and the short link to its tickets.
+
+use crate::amend::{A_WHILE, HOUSE, buyer, event_of, open_sale, world};
+use crate::support::browser::{Browser, ORIGIN, signed_in};
+use http::StatusCode;
+use serde_json::json;
+use vestibule_picture::posters::{Motif, draw};
+
+#[tokio::test(start_paused = true)]
+async fn a_short_link_opens_the_tickets_anywhere_until_it_is_replaced() {
+    let world = world();
+    let other = world.another_gateway().found_at(ORIGIN);
+    let showtime = open_sale(&world).await;
+    let mut laptop = buyer(&world, &showtime, &["Stalls-A-1"]).await;
+    let (order, link) = (laptop.path.clone(), laptop.page.link("/t/"));
+    assert_eq!(link.len(), "/t/0000-0000-0000-0000-0000".len());
+
+    let mut phone = Browser::new(&other);
+    let spoken = link["/t/".len()..].replace('-', "+").to_lowercase().replace('0', "o");
+    phone.open(&format!("/t?code={spoken}")).await.expect(200, "paid");
+    assert_eq!(phone.path, link);
+    assert!(
+        phone.page.says("Ann Byrne") && !phone.page.says("Replace the link") && !phone.page.says("ann@example.org")
+    );
+    assert!(!phone.open(&format!("{link}?gift=1")).await.says("Ann Byrne") && !phone.page.says("€"));
+    assert_eq!(phone.open("/tickets").await.link("/t/"), link);
+    assert_eq!(phone.open(&order).await.status, 404, "it opens nothing but the tickets");
+    assert_eq!(phone.send("POST", &format!("{order}/link"), "key=1".to_owned()).await.status, 404);
+
+    laptop.submit(&format!("{order}/link"), &[]).await.expect(200, "paid");
+    let new = laptop.page.link("/t/");
+    assert!(phone.open(&link).await.says("has been replaced") && phone.page.status == 410);
+    assert!(!phone.open("/tickets").await.says("Hamlet"));
+    phone.open(&new).await.expect(200, "paid");
+
+    // The box office reads it out, and replaces it for those who have lost their browser.
+    let mut office = signed_in(&world, HOUSE).await;
+    assert!(office.open(&format!("/organiser{order}")).await.says(&new["/t/".len()..]));
+    office.submit(&format!("/organiser{order}/link"), &[]).await;
+    assert_eq!(phone.open(&new).await.status, 410);
+    let call = world.get(&format!("{order}/short-link")).token(&world.organizer().await);
+    let newest = call.send().await.expect(StatusCode::OK);
+    phone.open(newest["url"].as_str().unwrap().strip_prefix(ORIGIN).unwrap()).await.expect(200, "paid");
+    let stranger = world.post(&format!("{order}/short-link")).token(&world.guest().await);
+    stranger.send().await.expect_problem(404, "no_such_order");
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_address_that_guesses_links_is_stopped_and_others_are_not() {
+    let world = world();
+    let link = buyer(&world, &open_sale(&world).await, &["Stalls-A-1"]).await.page.link("/t/");
+    let world = world.another_gateway().found_at(ORIGIN).limited(30_000, &[]);
+    let open = async |path: &str, from: &str| world.plain("GET", path).from(from).send().await.status.as_u16();
+    for guess in 0..20 {
+        assert_eq!(open(&format!("/t/0000-0001-0000-0000-{guess:04}"), "203.0.113.9").await, 404);
+    }
+    assert_eq!([open(&link, "203.0.113.9").await, open("/", "203.0.113.9").await], [429, 200]);
+    for _ in 0..30 {
+        assert_eq!(open(&link, "198.51.100.4").await, 200);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn my_tickets_says_what_is_left_after_a_return() {
+    let world = world();
+    let mut ann = buyer(&world, &open_sale(&world).await, &["Stalls-A-1", "Stalls-A-2", "Stalls-A-3"]).await;
+    let refund = world.post(&format!("{}/refunds", ann.path)).token(&world.organizer().await).key("refund");
+    refund.json(json!({"seats": ["Stalls-A-1"], "reason": "ill"})).send().await.expect(StatusCode::ACCEPTED);
+    assert!(ann.open("/tickets").await.says("2 tickets, €100") && ann.page.says("Refund: €50"), "{}", ann.page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_an_organiser_tells_reaches_buyers_as_text() {
+    let world = world();
+    let other = world.another_gateway().found_at(ORIGIN);
+    let showtime = open_sale(&world).await;
+    let (event, page) =
+        (format!("/events/{}", event_of(&other, &showtime).await), format!("/organiser/showtimes/{showtime}/about"));
+    let (mut ann, mut bob) = (signed_in(&world, HOUSE).await, signed_in(&world, HOUSE).await);
+    ann.open(&page).await;
+    bob.open(&page).await;
+    let send = async |who: &mut Browser<'_>, form: &str, typed: &[(&str, &str)]| {
+        let body = who.fill(&format!("{page}/{form}#{form}"), typed);
+        who.send("POST", &format!("{page}/{form}"), body).await.status
+    };
+    let facts = [("lengthMinutes", "165"), ("intervalMinutes", "0"), ("doorsMinutes", "45"), ("ageMin", "12")];
+    let show = [("title", "Hamlet"), ("category", "theatre"), ("description", "A \"prince\" <hesitates>.")];
+    assert_eq!(send(&mut ann, "show", &[&show[..], &facts].concat()).await, 200);
+    // Bob's page is older. What he has not edited stays as Ann has saved it.
+    assert_eq!(send(&mut bob, "show", &[("title", "Hamlet, again"), ("ageMin", ""), ("description", "")]).await, 200);
+    let venue = [("name", "The Studio"), ("address", "1 Market Street"), ("timeZone", "Europe/Vienna")];
+    assert_eq!(send(&mut ann, "venue", &venue).await, 200);
+    assert_eq!(send(&mut ann, "seller", &[("phone", "020 7946 0000"), ("termsUrl", "javascript:alert(1)")]).await, 422);
+    assert!(ann.page.says("starting with https") && ann.page.says("value=\"020 7946 0000\""));
+    let seller =
+        [("phone", "020 7946 0000"), ("termsUrl", "https://theatre.example/terms"), ("returns", "Until a day before.")];
+    assert_eq!(send(&mut ann, "seller", &seller).await, 200);
+
+    world.pass(A_WHILE).await;
+    let mut visitor = Browser::new(&other);
+    let shown = visitor.open(&event).await;
+    let wanted = [
+        "Hamlet, again",
+        "2 hours 45 minutes",
+        "12 and over",
+        "45 minutes before",
+        "The Studio",
+        "query=1+Market+Street%2C+London",
+        "24 December 2026, 19:30",
+        "tel:02079460000",
+        ">Terms</a>",
+        "Tickets by Theatre Royal",
+        "og:description\" content=\"A &quot;prince&quot; &lt;hesitates&gt;.\"",
+    ];
+    wanted.iter().for_each(|text| assert!(shown.says(text), "{text}: {}", shown.html));
+    assert!(visitor.open("/?lang=de").await.says("<option value=\"theatre\">Schauspiel</option>"));
+    assert!(visitor.open("/?q=studio").await.says("Hamlet, again"));
+    let tickets = buyer(&other, &showtime, &["Stalls-A-1"]).await;
+    assert!(tickets.page.says("18:45") && tickets.page.says("The Studio") && tickets.page.says("1 Market Street"));
+    let about = other.get(&format!("{event}/about")).send().await.expect(StatusCode::OK);
+    assert_eq!([&about["ageMin"], &about["seller"]["returns"]], [&json!(12), &json!("Until a day before.")]);
+
+    let stranger = world.gateway.organizer_token("Another house").await.unwrap().token;
+    let venue = format!("/venues/{}", about["venues"][0]["venueId"].as_str().unwrap());
+    for (method, path) in [("PATCH", venue), ("POST", format!("{event}/facts"))] {
+        world
+            .call(method, &path)
+            .token(&stranger)
+            .json(json!({}))
+            .send()
+            .await
+            .expect_problem(403, "wrong_organisation");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_picture_is_written_anew_and_served_by_every_gateway() {
+    let world = world();
+    let other = world.another_gateway().found_at(ORIGIN);
+    let (event, token) =
+        (format!("/events/{}", event_of(&world, &open_sale(&world).await).await), world.organizer().await);
+    let upload = |file: Vec<u8>| {
+        world
+            .post(&format!("{event}/picture"))
+            .token(&token)
+            .header("content-type", "application/octet-stream")
+            .body(file)
+    };
+    upload(b"<svg onload='alert(1)'/>".to_vec()).send().await.expect_problem(422, "no_picture");
+    let file = [draw(Motif::Moon), b"<script>".to_vec()].concat();
+    assert_eq!(upload(file).send().await.status, StatusCode::NO_CONTENT);
+
+    let mut visitor = Browser::new(&other);
+    let small = visitor.open("/").await.link("/pictures/");
+    let large = visitor.open(&event).await.link("/pictures/");
+    assert!(small.ends_with("small.jpg") && large.ends_with("large.jpg") && visitor.page.says("og:image"));
+    for (path, len_max) in [(&small, 24 << 10), (&large, 128 << 10)] {
+        let answer = other.plain("GET", path).send().await;
+        assert_eq!((answer.header("content-type"), answer.header("x-content-type-options")), ("image/jpeg", "nosniff"));
+        assert!(answer.header("cache-control").contains("immutable") && answer.body.len() <= len_max);
+        assert!(answer.body.ends_with(b"\xff\xd9"), "nothing follows the picture");
+    }
+    let removed = world.call("DELETE", &format!("{event}/picture")).token(&token).send().await;
+    assert_eq!(removed.status, StatusCode::NO_CONTENT);
+    world.pass(A_WHILE).await;
+    assert_eq!(other.plain("GET", &large).send().await.status, StatusCode::NOT_FOUND);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_show_that_is_sold_out_says_so_and_leads_on() {
+    let world = world();
+    let (showtime, token) = (open_sale(&world).await, world.organizer().await);
+    let rows = [("Stalls-A", 3), ("Stalls-B", 3), ("Circle-A", 4)];
+    let seats: Vec<_> =
+        rows.iter().flat_map(|(row, len)| (1..=*len).map(move |seat| format!("{row}-{seat}"))).collect();
+    let block = world.post(&format!("/showtimes/{showtime}/blocks")).token(&token);
+    assert!(block.json(json!({"seats": seats, "reason": "a school"})).send().await.status.is_success());
+    let area = world.call("PATCH", &format!("/showtimes/{showtime}/areas")).token(&token);
+    area.json(json!({"area": "Standing", "capacity": 0})).send().await.expect(StatusCode::OK);
+    let mut visitor = Browser::new(&world);
+    assert!(visitor.open("/").await.says("Sold out") && !visitor.page.says("from €"));
+    let event = visitor.page.link("/events/");
+    assert!(visitor.open(&event).await.says("See what else is on"));
+}

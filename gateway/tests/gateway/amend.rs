@@ -1,0 +1,211 @@
+//! A date that is on sale is called off, moved, or gets other prices.
+
+use crate::support::browser::{Browser, ORIGIN, signed_in};
+use crate::support::{World, eur};
+use futures::future::BoxFuture;
+use http::StatusCode;
+use serde_json::{Value, json};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+use vestibule_engine::PaymentOutcome;
+use vestibule_gateway::{Charge, ChargeError, PaymentProvider, Refund, RefundError};
+
+pub(crate) const HOUSE: &str = "Theatre Royal";
+/// Longer than any gateway keeps what can change.
+pub(crate) const A_WHILE: Duration = Duration::from_secs(20);
+
+pub(crate) fn world() -> World {
+    let world = World::new().found_at(ORIGIN);
+    world.cluster.raise();
+    world.cluster.follow_newest_rules();
+    world
+}
+
+pub(crate) async fn open_sale(world: &World) -> String {
+    world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await
+}
+
+/// A guest with a hold of these seats: the token, and the hold.
+async fn hold(world: &World, showtime: &str, seats: &[&str]) -> (String, Value) {
+    let token = world.guest().await;
+    let call =
+        world.post(&format!("/showtimes/{showtime}/holds")).token(&token).key("hold").json(json!({"seats": seats}));
+    let hold = call.send().await.expect(StatusCode::CREATED);
+    (token, hold)
+}
+
+/// Orders a hold and pays. Gives the order's id.
+async fn pay(world: &World, token: &str, hold: &Value) -> String {
+    let body = json!({"holdId": hold["holdId"], "email": "ann@example.org", "name": "Ann Byrne"});
+    let order = world.post("/orders").token(token).key("order").json(body).send().await.expect(StatusCode::CREATED);
+    let order = order["orderId"].as_str().unwrap().to_owned();
+    let call = world.post(&format!("/orders/{order}/payments")).token(token).key("pay");
+    assert!(call.json(json!({"method": {"type": "card", "token": "tok_ok"}})).send().await.status.is_success());
+    order
+}
+
+/// A browser that has bought these seats, on the page of its tickets.
+pub(crate) async fn buyer<'a>(world: &'a World, showtime: &str, seats: &[&str]) -> Browser<'a> {
+    let (mut browser, path) = (Browser::new(world), format!("/showtimes/{showtime}"));
+    browser.open(&path).await;
+    browser.submit(&format!("{path}/hold"), &seats.iter().map(|seat| ("seats", *seat)).collect::<Vec<_>>()).await;
+    browser.open(&format!("{path}?pay=1")).await;
+    let order = format!("/holds/{}/order", browser.page.hold());
+    let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
+    browser.submit(&order, &typed).await.expect(200, "paid");
+    browser
+}
+
+pub(crate) async fn event_of(world: &World, showtime: &str) -> String {
+    let found = world.get(&format!("/showtimes/{showtime}")).send().await.expect(StatusCode::OK);
+    found["eventId"].as_str().unwrap().to_owned()
+}
+
+/// Takes all money, and refuses the first refund of €50.
+#[derive(Default)]
+struct Bank(AtomicBool);
+
+impl PaymentProvider for Bank {
+    fn charge<'a>(&'a self, _: Charge<'a>) -> BoxFuture<'a, Result<PaymentOutcome, ChargeError>> {
+        Box::pin(async { Ok(PaymentOutcome::Succeeded) })
+    }
+
+    fn refund<'a>(&'a self, refund: Refund<'a>) -> BoxFuture<'a, Result<PaymentOutcome, RefundError>> {
+        let fails = refund.amount.amount == 5_000 && !self.0.swap(true, Ordering::SeqCst);
+        Box::pin(async move { Ok(if fails { PaymentOutcome::Failed } else { PaymentOutcome::Succeeded }) })
+    }
+
+    fn can_refund(&self) -> bool {
+        true
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn one_button_pays_everybody_back_and_everybody_reads_why() {
+    let world = world().another_gateway_through(Arc::new(Bank::default())).found_at(ORIGIN);
+    let other = world.another_gateway_without_payments().found_at(ORIGIN);
+    let showtime = open_sale(&world).await;
+    let (event, page) = (event_of(&world, &showtime).await, format!("/organiser/showtimes/{showtime}/change"));
+    let ann = buyer(&world, &showtime, &["Stalls-A-1", "Stalls-A-2", "Stalls-A-3"]).await;
+    let _bob = buyer(&world, &showtime, &["Stalls-B-1"]).await;
+    let (late, basket) = hold(&world, &showtime, &["Circle-A-1"]).await;
+    let (mut ann, tickets) = (ann.at(&other), ann.path.clone());
+    ann.open(&tickets).await.expect(200, "paid");
+
+    let mut office = signed_in(&world, HOUSE).await;
+    assert!(office.open(&page).await.says("2 orders are refunded: €200 in total"), "{}", office.page.html);
+    assert_eq!(office.submit(&format!("{page}/cancel"), &[("reason", " ")]).await.status, 422);
+    office.submit(&format!("{page}/cancel"), &[("reason", "A <storm> is coming")]).await;
+    assert!(office.page.says("This date is cancelled"), "{}", office.page.html);
+    let gateway = world.gateway.clone();
+    let _reconciler = tokio::spawn(async move { gateway.look_after_money().await });
+    let progress = async |wanted: &str| {
+        for _ in 0..200 {
+            if office.at(&world).open(&page).await.says(wanted) {
+                return;
+            }
+            world.pass(Duration::from_millis(200)).await;
+        }
+        panic!("never {wanted}");
+    };
+    progress("1 refund failed").await;
+    progress("All 2 orders have been refunded").await;
+
+    for path in [tickets.as_str(), "/tickets", &format!("/events/{event}"), &format!("/showtimes/{showtime}")] {
+        let page = ann.open(path).await;
+        assert!(page.says("Reason: A &lt;storm&gt; is coming") && page.says("ancelled"), "{path}: {}", page.html);
+    }
+    assert!(ann.open(&tickets).await.says("We refunded €150") && !ann.page.says("class=\"qr\""));
+    assert!(ann.open("/").await.says("Cancelled") && !ann.page.says("from €"));
+    assert!(office.open("/organiser").await.says("Cancelled"));
+    let order = json!({"holdId": basket["holdId"], "email": "late@example.org"});
+    world.post("/orders").token(&late).key("order").json(order).send().await.expect_problem(409, "showtime_canceled");
+    let token = world.organizer().await;
+    let reopened = world.post(&format!("/showtimes/{showtime}/queue/open")).token(&token).send().await;
+    reopened.expect_problem(409, "showtime_canceled");
+    let again = world.post(&format!("/showtimes/{showtime}/cancel")).token(&token).json(json!({"reason": "Again"}));
+    assert_eq!(again.send().await.expect(StatusCode::ACCEPTED)["returned"], eur(20_000));
+    world.cluster.audit();
+}
+
+#[tokio::test(start_paused = true)]
+async fn holds_orders_refunds_and_books_keep_their_prices_on_every_gateway() {
+    let world = world();
+    let other = world.another_gateway();
+    let (showtime, token) = (open_sale(&world).await, world.organizer().await);
+    let (ann, early) = hold(&other, &showtime, &["Stalls-A-1", "Stalls-A-2", "Stalls-A-3"]).await;
+    let change = |prices| {
+        world.call("PATCH", &format!("/showtimes/{showtime}/prices")).token(&token).json(json!({"prices": prices}))
+    };
+    change(json!({"Boxes": eur(1)})).send().await.expect_problem(422, "no_such_category");
+    change(json!({"Stalls": {"amount": 1, "currency": "USD"}})).send().await.expect_problem(422, "out_of_bounds");
+    let changed = change(json!({"Stalls": eur(8_000)})).send().await.expect(StatusCode::OK);
+    assert_eq!(changed["prices"], json!({"Stalls": eur(8_000), "Circle": eur(2_500)}));
+
+    // The other gateway has not heard of it yet.
+    let (bob, late) = hold(&other, &showtime, &["Stalls-B-1"]).await;
+    assert_eq!([&late["total"], &late["seats"][0]["price"]], [&eur(8_000); 2]);
+    let order = pay(&other, &ann, &early).await;
+    pay(&other, &bob, &late).await;
+    let found = world.get(&format!("/orders/{order}")).token(&ann).send().await.expect(StatusCode::OK);
+    assert_eq!([&found["total"], &found["seats"][0]["price"]], [&eur(15_000), &eur(5_000)]);
+    let refund = world.post(&format!("/orders/{order}/refunds")).token(&token).key("refund");
+    let refunded = refund.json(json!({"seats": ["Stalls-A-1"], "reason": "ill"})).send().await;
+    assert_eq!(refunded.expect(StatusCode::ACCEPTED)["refundDue"], eur(5_000));
+
+    let fresh = world.another_gateway().found_at(ORIGIN);
+    let sales = fresh.get(&format!("/showtimes/{showtime}/sales")).token(&token).send().await.expect(StatusCode::OK);
+    assert!(sales.to_string().contains(&eur(18_000).to_string()), "{sales}");
+    let mut office = signed_in(&fresh, HOUSE).await;
+    let books = office.open(&format!("/organiser/showtimes/{showtime}/report")).await;
+    assert!(books.says("€230") && books.says("€180") && !books.says("€320"), "{}", books.html);
+
+    let page = format!("/organiser/showtimes/{showtime}/change");
+    office.open(&page).await;
+    assert!(office.submit(&format!("{page}/prices"), &[("price-1", "cheap")]).await.says("Enter a price"));
+    office.submit(&format!("{page}/prices"), &[("price-0", "80.00"), ("price-1", "19,50")]).await;
+    world.pass(A_WHILE).await;
+    let event = event_of(&world, &showtime).await;
+    assert!(Browser::new(&world).open("/").await.says("from €19.50"));
+    assert!(Browser::new(&world).open(&format!("/events/{event}")).await.says("€19.50 to €80"));
+    world.cluster.audit();
+}
+
+#[tokio::test(start_paused = true)]
+async fn who_keeps_the_ticket_for_the_new_date_keeps_it() {
+    let world = world();
+    let other = world.another_gateway().found_at(ORIGIN);
+    let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "closesAt": "2026-12-24T18:30:00Z"});
+    let (showtime, token) = (world.showtime(sale).await, world.organizer().await);
+    let mut ann = buyer(&other, &showtime, &["Stalls-A-1"]).await;
+    let (tickets, link) = (ann.path.clone(), ann.page.link("/t/"));
+    let old = world.post(&format!("{tickets}/link")).token(&token).send().await.expect(StatusCode::OK);
+    let old = old["url"].as_str().unwrap().strip_prefix(ORIGIN).unwrap().to_owned();
+
+    let (mut office, page) = (signed_in(&world, HOUSE).await, format!("/organiser/showtimes/{showtime}/change"));
+    office.open(&page).await;
+    assert!(office.submit(&format!("{page}/move"), &[("starts", "2020-01-01T10:00")]).await.says("in the future"));
+    office.submit(&format!("{page}/move"), &[("starts", "2027-03-13T20:00"), ("why", "The singer is ill")]).await;
+    assert!(office.page.says("The show has moved"), "{}", office.page.html);
+    world.pass(A_WHILE).await;
+    let event = format!("/events/{}", event_of(&world, &showtime).await);
+    for path in [tickets.as_str(), "/tickets", &event] {
+        let page = ann.open(path).await;
+        let says =
+            ["Sat 13 March 2027, 20:00", "Thu 24 December 2026", "The singer is ill"].map(|text| page.says(text));
+        assert_eq!(says, [true; 3], "{path}: {}", page.html);
+    }
+    let found = other.get(&format!("/showtimes/{showtime}")).send().await.expect(StatusCode::OK);
+    assert_eq!(found["sale"]["closesAt"], found["startsAt"]);
+    assert!(found["moved"]["from"].as_str().unwrap().starts_with("2026-12-24T18:30"), "{found}");
+
+    // Links that would have ended a day after the old date.
+    world.jump(Duration::from_secs(70 * 24 * 3_600));
+    Browser::new(&other).open(&link).await.expect(200, "paid");
+    let mut phone = Browser::new(&other);
+    phone.open(&old).await.expect(200, "place");
+    phone.submit(&old, &[]).await.expect(200, "paid");
+    world.jump(Duration::from_secs(70 * 24 * 3_600));
+    assert_eq!(Browser::new(&other).open(&old).await.status, 410);
+}

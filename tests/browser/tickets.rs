@@ -1,0 +1,38 @@
+//! Tickets on a phone that has bought nothing, and then has no signal.
+
+use crate::support::{Cluster, eventually, turn};
+use crate::{DESK, KEPT, PHONE, address, axe, driver, pay, see_tickets};
+
+#[test]
+fn tickets_bought_on_a_laptop_open_on_a_phone_without_a_signal() {
+    let _turn = turn();
+    let Some(driver) = driver("tickets without a connection") else { return };
+    let cluster = Cluster::start(1, 1);
+    let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
+    let laptop = driver.window(DESK.0, DESK.1);
+    laptop.open(&address(&cluster, &showtime));
+    laptop.press("#best .row button.button");
+    laptop.see(KEPT);
+    laptop.press(".basket button[form=seats]");
+    pay(&laptop, 2);
+    let link = laptop.see("#link a[href*='/t/']");
+    drop(laptop);
+
+    let (phone, home) = (driver.window(PHONE.0, PHONE.1), cluster.urls()[0].clone());
+    phone.open(&link);
+    eventually("the page says that it is kept", || phone.text("[data-kept]").filter(|text| !text.is_empty()));
+    axe::check(&phone, "tickets by link");
+    drop(cluster);
+
+    phone.open(&link);
+    see_tickets(&phone, 2);
+    assert!(phone.see("[data-offline]").contains("saved on your device"));
+    assert_eq!(
+        phone.run("return getComputedStyle(document.querySelector('.ticket')).display"),
+        "grid",
+        "it has its styles"
+    );
+    phone.open(&home);
+    phone.press(".programme a");
+    see_tickets(&phone, 2);
+}

@@ -1,0 +1,139 @@
+//! Pictures, facts and sellers; shows that were moved or called off; links to tickets.
+
+use super::details::{like, with};
+use super::{DAY, SATURDAY, Sample, euros, moment, show};
+use vestibule_web::View;
+use vestibule_web::views::{About, Change, ChangeShow, DescribeShow, Forms, Picture, Repayment, Seller, ShowtimeState};
+
+fn tell(about: &mut About) {
+    let mut seller = Seller::default();
+    "Theatre Royal".clone_into(&mut seller.name);
+    (seller.email, seller.phone) = (Some("tickets@example.org".to_owned()), Some("+353 21 000 0000".to_owned()));
+    seller.returns = Some("We take tickets back until a week before the show.".to_owned());
+    let link = |what| (what, format!("https://theatre.example/{what}"));
+    seller.links = ["terms", "imprint", "privacy", "accessibility"].map(link).into();
+    about.seller = Some(seller);
+    let path = format!("{}/icon.svg", vestibule_web::assets_url());
+    let picture =
+        Picture { small: path.clone(), large: path.clone(), url: path, text: "A ship in a storm.".to_owned() };
+    about.pictures = show().event.into_iter().chain(["event_1".to_owned()]).map(|id| (id, picture.clone())).collect();
+    (about.facts.length, about.facts.interval, about.facts.doors, about.facts.age) =
+        (Some(165), Some(20), Some(45), Some(12));
+    (about.way.address, about.way.access) =
+        (Some("1 Example Quay".to_owned()), Some("A lift serves all floors.".to_owned()));
+    (about.way.map, about.url) = (Some("https://map.example/".to_owned()), Some("https://tickets.example/".to_owned()));
+}
+
+fn canceled(showtime: &str) -> (String, Change) {
+    (showtime.to_owned(), Change { moved_from: None, reason: "A storm is coming.".to_owned() })
+}
+
+fn moved(showtime: &str) -> (String, Change) {
+    (
+        showtime.to_owned(),
+        Change { moved_from: Some(moment(SATURDAY - 7 * DAY)), reason: "The singer is ill.".to_owned() },
+    )
+}
+
+pub(super) fn add_all(samples: &mut Vec<Sample>) {
+    let id = &show().showtime;
+    let about = &mut with(samples, "home", "pictures").about;
+    tell(about);
+    (about.sold_out, about.canceled) = (vec!["event_2".to_owned()], vec!["event_4".to_owned()]);
+    let about = &mut with(samples, "event", "told").about;
+    tell(about);
+    about.changes.extend([canceled("showtime_0"), moved("showtime_1")]);
+    if let View::Event(event) = &mut like(samples, "event-one", "event-sold-out").view {
+        event.showtimes[0].state = ShowtimeState::SoldOut;
+    }
+
+    let details = with(samples, "order-tickets", "linked");
+    tell(&mut details.about);
+    let code = "0070-0001-7Q2M-X9AB-CDEF";
+    details.ticket.link = Some((format!("https://tickets.example/t/{code}"), code.to_owned()));
+    (details.ticket.number, details.ticket.marks) = ("8-0001".to_owned(), vec![Some("wheelchair"), Some("companion")]);
+    details.ticket.doors_at = Some(moment(SATURDAY - 45 * 60_000));
+    with(samples, "order-tickets-linked", "renewed").ticket.renewed = true;
+    let ticket = &mut with(samples, "order-tickets-linked", "gift").ticket;
+    (ticket.gift, ticket.by_link) = (true, true);
+    with(samples, "order-tickets-linked", "moved").about.changes.extend([moved(id)]);
+    with(samples, "order-refunding", "called-off").about.changes.extend([canceled(id)]);
+    with(samples, "order-canceled", "called-off").about.changes.extend([canceled(id)]);
+    with(samples, "tickets", "called-off").about.changes.extend([canceled(id)]);
+    let details = with(samples, "tickets", "moved");
+    details.about.changes.extend([moved(id)]);
+    details.ticket.returned.insert("order_8F3K22".to_owned(), euros(95));
+    with(samples, "tickets-none", "wrong").ticket.wrong_code = Some((code.to_owned(), false));
+    with(samples, "tickets-none", "replaced").ticket.wrong_code = Some((code.to_owned(), true));
+    let sample = like(samples, "order-canceled-called-off", "called-off");
+    sample.view = View::Canceled(show());
+    of_organisers(samples, id);
+}
+
+fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&str>) -> Forms {
+    let mut forms = Forms::default();
+    forms.values = values.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect();
+    forms.saved = forms.values.clone();
+    forms.wrong = wrong.iter().map(|&(name, why)| (name.to_owned(), why)).collect();
+    forms.done = done.map(str::to_owned);
+    forms
+}
+
+fn of_organisers(samples: &mut Vec<Sample>, id: &str) {
+    let change = |[waiting, under_way, failed, refunded]: [u64; 4], wrong: &[_], done| {
+        let failures = (0..failed).map(|at| (format!("order_{at}"), format!("8-000{at}"), euros(95))).collect();
+        let (returned, outstanding) = (euros(95 * refunded as i64), euros(95 * (waiting + under_way + failed) as i64));
+        let by_hand = under_way == 1;
+        View::ChangeShow(ChangeShow {
+            show: show(),
+            forms: forms(&[("starts", "2027-03-13T19:30"), ("price-0", "95.00"), ("price-1", "28.00")], wrong, done),
+            categories: vec!["Stalls".to_owned(), "Balcony".to_owned()],
+            currency: "EUR".to_owned(),
+            repayment: Repayment { waiting, under_way, failed, refunded, returned, outstanding, failures, by_hand },
+        })
+    };
+    let selling = [63, 0, 0, 0];
+    for done in ["move", "prices"] {
+        like(samples, "event-bare", &format!("house-change-{done}")).view = change(selling, &[], Some(done));
+    }
+    for why in ["time", "same", "passed", "taken"] {
+        let wrong = [("starts", why), ("price-1", "price"), ("reason", "needed")];
+        like(samples, "event-bare", &format!("house-change-{why}")).view = change(selling, &wrong, None);
+    }
+    for (name, counts) in [("repaying", [8, 20, 2, 33]), ("repaid", [0, 0, 0, 63]), ("repaying-by-hand", [0, 1, 0, 0])]
+    {
+        let sample = like(samples, "event-bare", &format!("house-{name}"));
+        (sample.view, sample.frame.renew_after) = (change(counts, &[], None), (name == "repaying").then_some(5));
+        sample.details.about.changes.extend([canceled(id)]);
+    }
+
+    let describe = |wrong: &[_], done| {
+        let values = [
+            ("title", "The Tempest"),
+            ("category", "Theatre"),
+            ("name", "Theatre Royal"),
+            ("timeZone", "Europe/Dublin"),
+        ];
+        View::DescribeShow(DescribeShow {
+            show: show(),
+            forms: forms(&values, wrong, done),
+            zones: vec!["Europe/Dublin".to_owned()],
+        })
+    };
+    for done in ["show", "venue", "seller"] {
+        let sample = like(samples, "event-bare", &format!("house-about-{done}"));
+        sample.view = describe(&[], Some(done));
+        tell(&mut sample.details.about);
+    }
+    for why in ["no-picture", "large", "small", "quota"] {
+        let wrong = [
+            ("picture", why),
+            ("ageMin", "number"),
+            ("address", "text"),
+            ("email", "email"),
+            ("phone", "phone"),
+            ("termsUrl", "link"),
+        ];
+        like(samples, "event-bare", &format!("house-about-{why}")).view = describe(&wrong, None);
+    }
+}

@@ -1,0 +1,65 @@
+//! The functions with which templates tell of shows and sellers.
+
+use crate::{texts::Texts, views::KINDS};
+use minijinja::{Environment, Value};
+use std::{fmt::Write, sync::Arc};
+
+/// The most characters in the preview of a link that is shared.
+const EXCERPT_LEN_MAX: usize = 200;
+
+pub(super) fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
+    pages.add_global("kinds", KINDS.into_iter().map(Value::from).collect::<Value>());
+    // Programs may give an event any category. One that is none of our types is shown as it is.
+    let words = Arc::clone(texts);
+    pages.add_function("kind", move |category: &str| {
+        let known = KINDS.into_iter().find(|kind| kind.eq_ignore_ascii_case(category.trim()));
+        known.and_then(|kind| words.fixed(&format!("kind-{kind}")).cloned()).unwrap_or_else(|| category.into())
+    });
+    pages.add_filter("excerpt", excerpt);
+    pages.add_filter("mailbox", mailbox);
+    pages.add_filter("dial", dial);
+}
+
+/// The beginning of a text, as one line.
+fn excerpt(text: &str) -> String {
+    let mut line = String::new();
+    for word in text.split_whitespace() {
+        if line.chars().count() + word.chars().count() >= EXCERPT_LEN_MAX {
+            // Some languages have no spaces.
+            let cut = if line.is_empty() { word.chars().take(EXCERPT_LEN_MAX).collect() } else { line };
+            return cut + "…";
+        }
+        line = if line.is_empty() { word.to_owned() } else { format!("{line} {word}") };
+    }
+    line
+}
+
+/// An e-mail address as it stands behind `mailto:` (RFC 6068).
+fn mailbox(address: &str) -> String {
+    address.bytes().fold(String::new(), |mut text, byte| {
+        let is_plain = byte.is_ascii_alphanumeric() || b"@.-_".contains(&byte);
+        // Writing to a string cannot fail.
+        let _ = if is_plain { write!(text, "{}", char::from(byte)) } else { write!(text, "%{byte:02X}") };
+        text
+    })
+}
+
+/// A telephone number as it stands behind `tel:`. The 0 in `+44 (0)20` is not dialled.
+fn dial(number: &str) -> String {
+    let number = if number.starts_with('+') { number.replace("(0)", "") } else { number.to_owned() };
+    number.chars().filter(|sign| sign.is_ascii_digit() || *sign == '+').collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn texts_fit_where_they_go() {
+        assert_eq!(excerpt("One\n\ntwo"), "One two");
+        assert!(excerpt(&"word ".repeat(99)).ends_with("word…"));
+        assert_eq!(excerpt(&"字".repeat(999)).chars().count(), EXCERPT_LEN_MAX + 1);
+        assert_eq!(mailbox("a?cc=b@example.org"), "a%3Fcc%3Db@example.org");
+        assert_eq!([dial("+44 (0)20 7946-0000"), dial("(0)20 1")], ["+442079460000", "0201"]);
+    }
+}
