@@ -165,7 +165,7 @@ pub struct Message {
 /// Opens a place on another device.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PlaceLink {
-    /// The full address, `https://…/place/{ticketToken}`.
+    /// The full address, `https://…/place/{code}`.
     pub url: String,
     /// The address of a QR code with the link. It returns `qr_svg(url)`, and is only loaded if the visitor opens this
     /// part of the page. `None` shows the link alone.
