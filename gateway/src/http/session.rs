@@ -6,6 +6,8 @@
 //! | `organiser`        | an access token of an organiser; only what is for organisers reads it |
 //! | `place-showtime_…` | a place token: what somebody has in that showtime, opened on another device of theirs |
 //! | `code-showtime_…`  | a code that opens a channel of that showtime |
+//! | `queues`           | the showtimes for which this browser waits, so that every page can say where it stands |
+//! | `typed`            | what was typed at the checkout, until the order is placed |
 //!
 //! On https their names begin with `__Host-`, so that no other host can set them. If a request has a bearer token,
 //! cookies are ignored.
@@ -42,6 +44,9 @@ const RENEW_SECS: u64 = 5 * 60;
 /// The most place cookies, and the most code cookies, that are read from one browser.
 const PLACES_MAX: usize = 16;
 
+/// The most queues about which the pages of one browser tell: those that it joined last.
+const QUEUES_MAX: usize = 4;
+
 /// The cookies of a request that are ours.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Session {
@@ -76,6 +81,15 @@ impl Session {
         let Some((_, token)) = self.places.iter().find(|(of, _)| *of == showtime) else { return Ok(None) };
         let verified = believed(desk, token).await?;
         Ok(verified.filter(|v| matches!(v.caller.grant, Grant::Place { showtime: of, .. } if of == showtime)))
+    }
+
+    /// The caller in a showtime that the path does not name.
+    pub(crate) async fn caller_in(&self, desk: &Desk, showtime: ShowtimeId) -> Result<Option<Caller>, Problem> {
+        let verified = match self.place(desk, showtime).await? {
+            Some(verified) => Some(verified),
+            None => self.own(desk).await?,
+        };
+        Ok(verified.map(|verified| verified.caller))
     }
 
     /// The caller, for a request with these path parameters.
@@ -269,6 +283,18 @@ pub(crate) fn kept_codes(headers: &HeaderMap, site: &Site) -> BTreeMap<ShowtimeI
         Some((showtime, String::from_utf8(BASE64_URL_SAFE_NO_PAD.decode(value).ok()?).ok()?))
     };
     cookies(headers).filter_map(read).take(PLACES_MAX).collect()
+}
+
+/// The showtimes for which a browser waits, the newest first.
+pub(crate) fn kept_queues(headers: &HeaderMap, site: &Site) -> Vec<ShowtimeId> {
+    let text = cookie(headers, "queues", site).unwrap_or_default();
+    text.split('.').take(QUEUES_MAX).filter_map(|id| id.parse().ok()).collect()
+}
+
+/// The cookie with these showtimes. Without any, it is removed.
+pub(crate) fn queues_cookie(queues: &[ShowtimeId], site: &Site) -> Result<HeaderValue, Problem> {
+    let ids: Vec<String> = queues.iter().take(QUEUES_MAX).map(ShowtimeId::to_string).collect();
+    set_cookie("queues", &ids.join("."), if ids.is_empty() { 0 } else { SESSION_SECS }, site)
 }
 
 /// Tells a browser the log index of its last change, so that its pages are read from a replica that has applied it.

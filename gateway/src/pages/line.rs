@@ -1,9 +1,12 @@
 //! The line of a showtime: its page in every state.
 
+use super::estimate::{Estimate, estimate, is_full};
+use super::position::{is_in_line, place, turns_until};
 use super::scene::{Scene, left, path_of};
 use super::values::{moment, price_groups, secs_until};
 use super::visit::{FrameSettings, Visit};
 use crate::desk::Desk;
+use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::mirror::Showtime;
 use crate::tokens::Caller;
@@ -14,14 +17,23 @@ use vestibule_engine::{
     Method, Millis, QueueState, ShowtimeState, ShowtimeView, TicketId, TicketState, TicketView, Timestamp,
 };
 use vestibule_web::View;
-use vestibule_web::views::{LineDetails, Lots, Message, OtherShowtime, Place, PlaceLink, Show, Stand, StandInLine};
+use vestibule_web::views::{LineDetails, Lots, Message, OtherShowtime, Place, Show, Stand, StandInLine};
 
 /// How often a page reloads while only the organiser can change something.
 const IDLE_SECS: u32 = 30;
 /// How long pages go on asking after a sale was ended by hand.
 const REOPENS_WITHIN: Millis = Millis(60 * 60_000);
+/// The first so many in a queue reload as often as if their turn came in so many seconds.
+const NEAR_PLACES: u64 = 10;
+const NEAR_SECS: u64 = 20;
 /// How many other showtimes are suggested when this one is sold out.
 const OTHERS_MAX: usize = 5;
+
+/// `GET /turns`: the banner alone, for scripts. `?except=` names the showtime that their page is about.
+pub(super) async fn show_turns(mut visit: Visit, query: Query) -> Result<Response, Problem> {
+    visit.about = query.parsed("except")?;
+    visit.banner().await
+}
 
 /// The page of the line, and after how many seconds it reloads.
 pub(super) async fn view(
@@ -51,17 +63,10 @@ pub(super) async fn view(
         }
         _ => outside(scene),
     };
-    let link = match (caller, ticket) {
-        (Some(caller), Some(ticket)) => match desk.share_place(caller, ticket, &scene.showtime) {
-            Ok(grant) => desk.tokens.place(grant).await.ok(),
-            Err(_) => None,
-        },
+    let link = match caller.zip(ticket).map(|(caller, ticket)| desk.share_place(caller, ticket, &scene.showtime)) {
+        Some(Ok(grant)) => super::place::link(desk, grant).await,
         _ => None,
     };
-    let link = link.map(|(token, _)| {
-        let path = format!("/place/{token}");
-        PlaceLink { url: desk.site().url(&path), picture: Some(format!("{path}/code.svg")) }
-    });
     let view = StandInLine {
         show: scene.show.clone(),
         stand,
@@ -101,6 +106,9 @@ pub(super) fn details(scene: &Scene) -> LineDetails {
     details.lots = lots(scene).filter(|_| details.place.is_none());
     details.new_sale = new_sale(scene);
     details.kept = may_go_on(scene) && ticket.is_some_and(has_place);
+    details.is_busy = status.state != QueueState::Open || is_full(status);
+    details.has_beacon = status.sale.beacon.is_some();
+    details.delay = ticket.and_then(|ticket| wait_of(ticket, status)?.delay);
     details
 }
 
@@ -117,11 +125,6 @@ fn sold_out(status: &ShowtimeView, ticket: Option<&TicketView>, others: Vec<Othe
 
 const NOT_YET: Stand = Stand::NotYet { joins_at: None, joins_in: None, opens_at: None };
 
-/// Whether the turn of a ticket is still to come, or is now.
-fn is_in_line(ticket: &TicketView) -> bool {
-    matches!(ticket.state, TicketState::Prequeue | TicketState::Waiting | TicketState::Called)
-}
-
 /// Whether the entrants of the draw are fixed: that happens at the opening, or earlier if the line waits for its
 /// randomness.
 fn are_entrants_fixed(status: &ShowtimeView) -> bool {
@@ -132,21 +135,6 @@ fn are_entrants_fixed(status: &ShowtimeView) -> bool {
 /// How many places are between the last called one and this one: 0 if this is next.
 fn between(called: u64, place: u64) -> u64 {
     place.saturating_sub(called + 1)
-}
-
-/// The place of a ticket, with the progress of the line from the newest status.
-fn place(ticket: &TicketView, status: &ShowtimeView) -> Option<Place> {
-    let place = ticket.place?;
-    let called = status.cursor.min(place);
-    let number = (status.method() == Method::Draw && ticket.number.0 <= status.entrants).then_some(ticket.number.0);
-    Some(Place { place, ahead: turns_until(ticket, status)?.saturating_sub(1), called, number })
-}
-
-/// How many tickets are called until this one, which is included. Some may have left, so the ticket's own count is an
-/// upper bound.
-fn turns_until(ticket: &TicketView, status: &ShowtimeView) -> Option<u64> {
-    let places = ticket.place?.saturating_sub(status.cursor);
-    Some(ticket.ahead.map_or(places, |ahead| ahead.min(places)))
 }
 
 /// When the line will open. `None` if it was opened early by hand.
@@ -195,9 +183,12 @@ fn in_line(scene: &Scene, ticket: &TicketView) -> (Stand, Option<u32>) {
     let (status, sale) = (&scene.status.view, &scene.status.view.sale);
     let secs = |span: Millis| span.0 / 1_000;
     let opens_at = opening(scene);
-    let eta_secs = turns_until(ticket, status).and_then(|turns| eta_secs(turns.max(1), status));
+    let eta_secs = wait_of(ticket, status).map(|wait| wait.secs);
     let wait = opens_at.map(|at| at - scene.now);
-    let now = TicketView { eta_secs, ..ticket.clone() };
+    // The first in the queue are called as soon as anybody leaves, which can be long before the estimate.
+    let is_near = turns_until(ticket, status).is_some_and(|turns| turns <= NEAR_PLACES);
+    let soonest = eta_secs.map(|secs| if is_near { secs.min(NEAR_SECS) } else { secs });
+    let now = TicketView { eta_secs: soonest, ..ticket.clone() };
     let renew_after = u32::try_from(poll_after_secs(&now, wait)).unwrap_or(IDLE_SECS);
     match (ticket.state, place(ticket, status)) {
         (TicketState::Called, _) => {
@@ -235,15 +226,9 @@ fn in_line(scene: &Scene, ticket: &TicketView) -> (Stand, Option<u32>) {
     }
 }
 
-/// Seconds until this many places are called, at the recent speed of the line. Before the first call: at the highest
-/// speed that the sale allows.
-fn eta_secs(ahead: u64, status: &ShowtimeView) -> Option<u64> {
-    let rate = match status.rate_achieved {
-        _ if status.state != QueueState::Open => return None,
-        0 if status.cursor == 0 => status.sale.admission.rate_per_minute,
-        rate => rate,
-    };
-    (ahead.saturating_mul(60)).checked_div(rate.into())
+/// How long the owner of a ticket will wait.
+fn wait_of(ticket: &TicketView, status: &ShowtimeView) -> Option<Estimate> {
+    estimate(turns_until(ticket, status)?, ticket, status)
 }
 
 fn clamped(secs: u64, max: u32) -> u32 {

@@ -4,19 +4,29 @@ use super::form::Form;
 use super::scene::path_of;
 use super::showtime::{Refused, again};
 use super::visit::{Confirmation, Visit, patiently};
+use crate::desk::{Done, Queued};
 use crate::ground::fault::no_such_ticket;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use axum::response::Response;
 use vestibule_api::Code;
-use vestibule_engine::{ShowtimeId, TicketId};
+use vestibule_engine::{ShowtimeId, TicketId, TicketState};
 
-/// `POST /showtimes/{id}/join`
+/// `POST /showtimes/{id}/join`. With `enter`, whoever is called at once goes straight to the seats.
 pub(super) async fn join(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
     let caller = visit.sender(&form).await?;
     let desk = visit.desk.clone();
     match patiently(|| desk.join_queue(caller, id, &form.key)).await {
-        Ok(done) => visit.go_on(&path_of(id), Some((id.group(), done.index)), None),
+        Ok(Done { value: Queued { ticket, .. }, mut index, .. }) => {
+            if form.has("enter") && ticket.state == TicketState::Called {
+                let ticket = TicketId { showtime: id, number: ticket.number };
+                // If this fails, the next page has the button for it.
+                if let Ok(done) = desk.claim_admission(caller, ticket, &form.key.step("claim")).await {
+                    index = done.index;
+                }
+            }
+            visit.go_on(&path_of(id), Some((id.group(), index)), None)
+        }
         // Without a line, the visitor goes straight to the seats.
         Err(problem) if problem.code() == Code::NoLine => visit.go_on(&path_of(id), None, None),
         Err(problem) => again(id, visit, &Query::default(), Refused { problem, form: &form }).await,

@@ -1,15 +1,17 @@
 //! Error pages: what went wrong, and what to do next.
 
 use super::html::html;
+use super::turns::turns;
 use crate::desk::Desk;
 use crate::http::language;
 use crate::http::problem::Problem;
+use crate::http::session::{Session, kept_queues};
 use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use serde_json::Value;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
-use vestibule_web::views::{Fault, Problem as Shown, SignIn};
+use vestibule_web::views::{Details, Fault, Problem as Shown, SignIn};
 use vestibule_web::{Frame, View};
 
 /// Paths for programs. They get JSON, whatever they accept.
@@ -29,7 +31,7 @@ pub(crate) fn is_wanted(uri: &Uri, headers: &HeaderMap) -> bool {
 }
 
 /// A problem as a page. `None` if even that fails.
-pub(crate) fn page(
+pub(crate) async fn page(
     desk: &Desk,
     problem: &Problem,
     uri: &Uri,
@@ -49,7 +51,14 @@ pub(crate) fn page(
     let language = language::of(query, headers, &site);
     let key = hex(&desk.ids.draw().to_be_bytes());
     let frame = Frame::new(language, language::without_settings(uri.path(), query), key);
-    match vestibule_web::render(&view, &frame) {
+    let mut details = Details::default();
+    // A gateway that is in trouble does no more work than it has to.
+    if !is_for_organisers && matches!(view, View::Problem(Shown::NotFound | Shown::Gone { .. } | Shown::Refused { .. }))
+    {
+        let turns = turns(desk, &Session::read(headers, &site), &kept_queues(headers, &site), None).await;
+        details.line.turns = Some(turns.into_iter().flatten().collect());
+    }
+    match vestibule_web::render_with(&view, &frame, &details) {
         Ok(page) => {
             let mut response = html(problem.status(), page, site.is_https());
             if let Some(secs) = problem.retry_after_secs() {

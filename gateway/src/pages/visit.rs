@@ -2,6 +2,8 @@
 
 use super::html::html;
 use super::problem::fault_of;
+use super::turns::turns;
+use super::typed::TypedBefore;
 use crate::desk::Desk;
 use crate::ground::shared_body::SharedBody;
 use crate::http::negotiation::takes_gzip;
@@ -20,7 +22,7 @@ use tokio::time::Instant;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
 use vestibule_engine::{GroupId, HoldId, OrderId, PaymentId, ShowtimeId};
-use vestibule_web::views::{Details, Notice};
+use vestibule_web::views::{Details, Notice, Turn};
 use vestibule_web::{Frame, Language, View};
 
 /// How long a message waits for the next page to show it.
@@ -45,6 +47,14 @@ pub(super) struct Visit {
     pub(super) path: String,
     /// What the page shows besides its view.
     pub(super) details: Box<Details>,
+    /// The showtime in which this page shows where the visitor stands. The banner leaves it out.
+    pub(super) about: Option<ShowtimeId>,
+    /// What was typed at a checkout that was left.
+    pub(super) typed: Option<TypedBefore>,
+    session: Session,
+    /// The showtimes for which this browser waits, the newest first, and whether its cookie has to change.
+    queues: Vec<ShowtimeId>,
+    have_queues_changed: bool,
     /// The showtime from whose page this was sent. Only used to link back.
     came_from: Option<ShowtimeId>,
     still: bool,
@@ -105,6 +115,7 @@ impl FromRequestParts<Arc<Desk>> for Visit {
     async fn from_request_parts(parts: &mut Parts, desk: &Arc<Desk>) -> Result<Self, Problem> {
         let site = desk.site();
         let mut cookies = Vec::new();
+        let mut session = Session::default();
         let caller = if parts.headers.contains_key(header::AUTHORIZATION) {
             Some(Caller::from_request_parts(parts, desk).await?)
         } else {
@@ -112,7 +123,7 @@ impl FromRequestParts<Arc<Desk>> for Visit {
             if !parts.method.is_safe() {
                 must_be_ours(&site, &parts.headers)?;
             }
-            let session = Session::read(&parts.headers, &site);
+            session = Session::read(&parts.headers, &site);
             if let Some(own) = session.own(desk).await? {
                 cookies.extend(session::renewed(desk, &own).await?);
             }
@@ -143,6 +154,11 @@ impl FromRequestParts<Arc<Desk>> for Visit {
             language: language::of(query, &parts.headers, &site),
             path: language::without_settings(parts.uri.path(), query),
             details: Box::default(),
+            about: None,
+            typed: TypedBefore::read(&parts.headers, &site),
+            session,
+            queues: session::kept_queues(&parts.headers, &site),
+            have_queues_changed: false,
             came_from: came_from(&parts.headers),
             still: language::pairs(query).any(|(name, _)| name == "still"),
             takes_gzip: takes_gzip(&parts.headers),
@@ -164,6 +180,21 @@ impl Visit {
     /// The visitor, for pages that need one.
     pub(super) fn known(&self) -> Result<Caller, Problem> {
         self.caller.ok_or_else(|| Problem::new(Code::NotFound, "there is nothing here for this visitor"))
+    }
+
+    /// Finds out who the visitor is in a showtime that the path does not tell, as that of a hold which has ended.
+    pub(super) async fn act_in(&mut self, showtime: ShowtimeId) -> Result<(), Problem> {
+        self.caller = self.session.caller_in(&self.desk, showtime).await?.or(self.caller);
+        Ok(())
+    }
+
+    /// Notes whether other pages have to say where the visitor stands in this showtime.
+    pub(super) fn note_queue(&mut self, showtime: ShowtimeId, is_in: bool) {
+        if self.queues.contains(&showtime) != is_in {
+            self.queues.retain(|other| *other != showtime);
+            self.queues.splice(..0, is_in.then_some(showtime));
+            self.have_queues_changed = true;
+        }
     }
 
     /// The payment of this order whose outcome was not known.
@@ -214,6 +245,9 @@ impl Visit {
             // It is shown only once.
             self.cookies.push(session::set_cookie("said", "", 0, &site)?);
         }
+        if is_for_buyers(view) {
+            self.find_turns().await?;
+        }
         let mut frame = Frame::new(self.language, self.path, key);
         frame.house = settings.heading;
         frame.renew_after = settings.renew_after;
@@ -248,6 +282,28 @@ impl Visit {
         Ok(with_cookies(response, self.cookies))
     }
 
+    /// Renders only the banner that says where the visitor stands.
+    pub(super) async fn banner(mut self) -> Result<Response, Problem> {
+        self.find_turns().await?;
+        let frame = Frame::new(self.language, self.path, hex(&self.desk.ids.draw().to_be_bytes()));
+        let banner = vestibule_web::render_turns(&frame, &self.details).map_err(Problem::internal)?;
+        Ok(with_cookies(html(StatusCode::OK, banner, self.desk.site().is_https()), self.cookies))
+    }
+
+    /// Fills the banner, and forgets the queues in which nothing more will happen.
+    async fn find_turns(&mut self) -> Result<(), Problem> {
+        let others: Vec<_> = self.queues.iter().copied().filter(|id| Some(*id) != self.about).collect();
+        let turns = turns(&self.desk, &self.session, &others, self.seen).await;
+        for (id, turn) in others.into_iter().zip(&turns) {
+            self.note_queue(id, !matches!(turn, None | Some(Turn::Missed { .. })));
+        }
+        self.details.line.turns = Some(turns.into_iter().flatten().collect());
+        if self.have_queues_changed {
+            self.cookies.push(session::queues_cookie(&self.queues, &self.desk.site())?);
+        }
+        Ok(())
+    }
+
     /// Redirects to the page that follows a form. `change` is the group and log index of the form's change.
     pub(super) fn go_on(
         mut self,
@@ -265,6 +321,14 @@ impl Visit {
         let headers = [(header::LOCATION, location), (header::CACHE_CONTROL, HeaderValue::from_static("no-store"))];
         Ok(with_cookies((StatusCode::SEE_OTHER, headers).into_response(), self.cookies))
     }
+}
+
+fn is_for_buyers(view: &View) -> bool {
+    use View::{Checkout, Draw, Event, Home, Line, Order, Place, Problem, Seats, Tickets};
+    matches!(
+        view,
+        Home(_) | Event(_) | Line(_) | Draw(_) | Seats(_) | Checkout(_) | Order(_) | Tickets(_) | Place(_) | Problem(_)
+    )
 }
 
 fn came_from(headers: &HeaderMap) -> Option<ShowtimeId> {

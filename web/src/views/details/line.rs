@@ -1,6 +1,6 @@
 //! More about the queue and its draw.
 
-use crate::views::Moment;
+use crate::views::{Moment, Show};
 use serde::Serialize;
 
 /// More about a line, and the visitor's place in it.
@@ -19,6 +19,79 @@ pub struct LineDetails {
     pub kept: bool,
     /// Where the sale is that has replaced this one.
     pub new_sale: Option<String>,
+    /// Whether the draw uses a public random number.
+    pub has_beacon: bool,
+    /// Whether whoever joins now has to wait, even if nobody else does.
+    pub is_busy: bool,
+    /// Why the queue moves more slowly than people expect, if it does.
+    pub delay: Option<Delay>,
+    /// Where the visitor stands in other queues than that of the page. `None` on pages that are not for buyers.
+    pub turns: Option<Vec<Turn>>,
+}
+
+/// Why a queue moves slowly, or not at all.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(tag = "is", rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Delay {
+    /// Few people may choose seats at the same time.
+    Slow {
+        /// How many.
+        room: u32,
+    },
+    /// Nobody was called lately, and there is no room for anybody.
+    Still,
+}
+
+/// Where the visitor stands in one queue. Every page for buyers shows it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(tag = "state", rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Turn {
+    /// The sale has not opened.
+    Before {
+        /// What the visitor waits for.
+        show: Show,
+    },
+    /// The visitor waits.
+    Waiting {
+        /// What for.
+        show: Show,
+        /// The place.
+        place: crate::views::Place,
+        /// Whether the organiser has paused the queue.
+        paused: bool,
+        /// Whether no seat is free.
+        full: bool,
+    },
+    /// It is the visitor's turn.
+    Called {
+        /// For what.
+        show: Show,
+        /// The id of the ticket, which the form `claim` sends.
+        ticket: String,
+        /// Seconds left to start.
+        left: u64,
+    },
+    /// The visitor may choose seats, or has some to pay for.
+    Inside {
+        /// For what.
+        show: Show,
+        /// Whether seats are held.
+        holds: bool,
+        /// Seconds left.
+        left: u64,
+    },
+    /// The turn has ended, and nothing was bought.
+    Missed {
+        /// For what.
+        show: Show,
+    },
+    /// The queue gives no answer now. Scripts ask again.
+    Unknown {
+        /// The id of its showtime.
+        showtime: String,
+    },
 }
 
 /// The first minute of a line in the order of joining: places are drawn by lot among those who join in it.
