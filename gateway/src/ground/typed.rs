@@ -69,6 +69,37 @@ pub(crate) fn address(text: &str) -> Result<String, Fault> {
     }
 }
 
+/// Hosts at which many people have their addresses.
+const COMMON_HOSTS: [&str; 8] =
+    ["gmail.com", "googlemail.com", "hotmail.com", "outlook.com", "yahoo.com", "icloud.com", "t-online.de", "web.de"];
+/// Hosts that exist, and differ from a common one by one letter.
+const SIMILAR_HOSTS: [&str; 4] = ["mail.com", "email.com", "ymail.com", "cloud.com"];
+
+/// The address that somebody probably meant who typed this: with a comma for a dot, without the end of a common host, or
+/// with one slip in it.
+pub(crate) fn meant_address(text: &str) -> Option<String> {
+    let (name, typed) = text.trim().rsplit_once('@')?;
+    let host = typed.trim_end_matches(['.', ',']).replace(',', ".").to_lowercase();
+    let is_known = COMMON_HOSTS.contains(&&*host) || SIMILAR_HOSTS.contains(&&*host);
+    // A short name is one slip away from many others.
+    let is_meant = |common: &&str| {
+        common.split('.').next() == Some(&host) || common.len() > 8 && is_one_slip(host.as_bytes(), common.as_bytes())
+    };
+    let host = COMMON_HOSTS.into_iter().find(is_meant).filter(|_| !is_known).unwrap_or(&host);
+    address(&format!("{name}@{host}")).ok().filter(|_| *host != typed.to_lowercase())
+}
+
+/// Whether one letter is wrong, missing or too many, or two are swapped.
+fn is_one_slip(typed: &[u8], right: &[u8]) -> bool {
+    let same = typed.iter().zip(right).take_while(|(a, b)| a == b).count();
+    match (&typed[same..], &right[same..]) {
+        ([a, b, typed @ ..], [c, d, right @ ..]) if (a, b) == (d, c) && typed == right => true,
+        (typed, right) => {
+            typed.get(1..) == Some(right) || right.get(1..) == Some(typed) || typed.get(1..) == right.get(1..)
+        }
+    }
+}
+
 /// White space and invisible characters.
 fn is_blank(letter: char) -> bool {
     letter.is_whitespace() || matches!(letter, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}')
@@ -76,7 +107,20 @@ fn is_blank(letter: char) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::address;
+    use super::{address, meant_address};
+
+    #[test]
+    fn a_slip_in_an_address_is_noticed() {
+        for host in ["gmail", "gmail,com", "gmial.com", "gmai.com", "gmail.con", "gmaill.com", "Gmail.com."] {
+            assert_eq!(meant_address(&format!("Ann@{host}")).as_deref(), Some("Ann@gmail.com"), "{host}");
+        }
+        assert_eq!(meant_address("ann@example,com").as_deref(), Some("ann@example.com"));
+        for typed in
+            ["ann@gmail.com", "Ann@GMAIL.com", "ann@mail.com", "ann@weg.de", "ann@yahoo.fr", "ann@example", "@", ""]
+        {
+            assert_eq!(meant_address(typed), None, "{typed}");
+        }
+    }
 
     #[test]
     fn an_address_is_one_to_which_mail_can_go() {

@@ -3,9 +3,11 @@
 use super::form::Form;
 use super::scene::{Scene, path_of};
 use super::seats::hold_view;
-use super::visit::notice_of;
+use super::typed::TypedBefore;
+use super::visit::{Visit, notice_of};
 use crate::desk::Desk;
 use crate::ground::idempotency::digest;
+use crate::ground::typed;
 use crate::http::problem::Problem;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
@@ -16,13 +18,31 @@ use vestibule_web::views::{Checkout, FieldProblem, Notice, Pay, TestCard, Typed}
 const EMAIL_LEN_MAX: usize = 254;
 
 /// The page on which a hold is paid.
-pub(super) fn checkout(desk: &Desk, scene: &Scene, hold: &HoldView, refused: Option<(&Form, &Problem)>) -> Checkout {
-    Checkout {
-        show: scene.show.clone(),
-        hold: hold_view(scene, hold),
-        pay: pay_form(desk, refused, None),
-        seats_href: path_of(scene.showtime.id()),
+pub(super) fn checkout(
+    visit: &mut Visit,
+    scene: &Scene,
+    hold: &HoldView,
+    refused: Option<(&Form, &Problem)>,
+) -> Checkout {
+    // Only the button that orders has the fields checked.
+    let pay = match refused.filter(|(form, _)| !form.has("go")) {
+        Some(refused) => pay_form(&visit.desk, Some(refused), None),
+        None => blank_form(visit),
+    };
+    visit.details.seen = mark(hold);
+    visit.details.pay.until = hold.expires_at.0;
+    if pay.email.problem.is_some() {
+        visit.details.pay.meant = typed::meant_address(&pay.email.value);
+        visit.details.pay.may_insist = typed::address(&pay.email.value).is_ok() && visit.details.pay.meant.is_some();
     }
+    Checkout { show: scene.show.clone(), hold: hold_view(scene, hold), pay, seats_href: path_of(scene.showtime.id()) }
+}
+
+/// The fields of a payment form with what was typed earlier, unchecked.
+pub(super) fn blank_form(visit: &Visit) -> Pay {
+    let TypedBefore { name, email } = visit.typed.clone().unwrap_or_default();
+    let [name, email] = [name, email].map(|value| Typed { value, problem: None });
+    Pay { name, email, ..pay_form(&visit.desk, None, None) }
 }
 
 /// The fields of a payment form with what was typed, and what is wrong with each.
@@ -31,9 +51,11 @@ pub(super) fn pay_form(desk: &Desk, refused: Option<(&Form, &Problem)>, email: O
         let Some((form, problem)) = refused else { return Typed::default() };
         let value = form.text(name).to_owned();
         let field = problem.member("field").and_then(|field| field.as_str());
-        // Empty fields are reported at once, even if another check failed first.
-        let is_at_fault =
-            value.is_empty() || field == Some(name) || (name == "card" && problem.code() == Code::UnknownCard);
+        // Empty fields and wrong addresses are reported at once, even if another check failed first.
+        let is_at_fault = value.is_empty()
+            || field == Some(name)
+            || (name == "email" && typed::address(&value).is_err())
+            || (name == "card" && problem.code() == Code::UnknownCard);
         let fault = match name {
             _ if value.is_empty() => FieldProblem::Missing,
             "email" if !value.contains('@') => FieldProblem::NoAt,

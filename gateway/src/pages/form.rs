@@ -1,5 +1,6 @@
 //! Forms as browsers send them.
 
+use super::typed::TypedBefore;
 use super::upload::parts;
 use super::visit::Visit;
 use crate::desk::Desk;
@@ -122,6 +123,22 @@ impl Form {
 }
 
 impl Visit {
+    /// Keeps what was typed into this form for the next checkout.
+    pub(super) fn keep_typed(&mut self, form: &Form) -> Result<(), Problem> {
+        let typed = TypedBefore::new(form.text("name"), form.text("email"));
+        self.keep(typed.cookie(&self.desk.site())?);
+        self.typed = Some(typed);
+        Ok(())
+    }
+
+    /// Removes what was typed from the browser.
+    pub(super) fn forget_typed(&mut self) -> Result<(), Problem> {
+        if self.typed.take().is_some() {
+            self.keep(TypedBefore::no_cookie(&self.desk.site())?);
+        }
+        Ok(())
+    }
+
     /// The user who sent the form. A first visitor becomes a guest, whose id is derived from the page's key, so that a
     /// double click makes only one.
     pub(super) async fn sender(&mut self, form: &Form) -> Result<Caller, Problem> {

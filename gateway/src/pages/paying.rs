@@ -2,22 +2,33 @@
 
 use super::checkout::mark;
 use super::form::Form;
+use super::lapse;
 use super::orders::{order_again, order_path, unknown};
+use super::scene::{path_of, pay_path_of};
 use super::showtime::{Refused, again};
 use super::visit::{Confirmation, Visit, is_passing, patiently};
+use crate::ground::fault::{no_such_hold, out_of_bounds};
 use crate::ground::idempotency::IdempotencyKey;
+use crate::ground::typed;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
-use vestibule_engine::{HoldId, OrderId, OrderState as State};
+use vestibule_engine::{HoldId, OrderId, OrderState as State, ShowtimeId};
 
 /// `POST /holds/{hold}/order`: makes an order from a hold, and pays for it.
 ///
 /// The keys of both steps are derived from the form's. So a double click is one order and one charge, and a form that
 /// is sent again after a crash continues where it stopped.
-pub(super) async fn order(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Result<Response, Problem> {
+pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
+    let named = form.parsed::<ShowtimeId>("showtime").filter(|showtime| showtime.group() == id.group());
+    if let Some(showtime) = named {
+        visit.act_in(showtime).await?;
+        if visit.caller.is_none() {
+            return refuse(showtime, visit, no_such_hold().into(), &form).await;
+        }
+    }
     let (desk, caller) = (visit.desk.clone(), visit.known()?);
     let (place, pay) = (form.key.step("order"), form.key.step("pay"));
     // Another tab may have changed the seats since the buyer saw them.
@@ -25,11 +36,15 @@ pub(super) async fn order(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Resul
         && patiently(|| desk.see_hold(caller, id)).await.is_ok_and(|here| mark(&here.hold) != form.text("seen"));
     let placed = match card_of(&form) {
         _ if has_changed => Err(Problem::new(Code::HoldChanged, "the hold has other seats now")),
+        Ok(_) if is_doubtful(&form) => Err(out_of_bounds("email", "it looks mistyped").into()),
         Ok(_) => {
             patiently(|| desk.place_order(caller, id, (form.text("email"), Some(form.text("name"))), &place)).await
         }
         Err(problem) => Err(problem),
     };
+    if placed.is_ok() {
+        visit.forget_typed()?;
+    }
     let problem = match placed {
         // It cost nothing, so it is paid.
         Ok(done) if done.value.order.state == State::Completed => {
@@ -45,8 +60,50 @@ pub(super) async fn order(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Resul
     {
         return visit.go_on(&order_path(order), None, None);
     }
-    let showtime = visit.showtime_of(id).await?;
-    again(showtime, visit, &Query::of("pay", "1"), Refused { problem, form: &form }).await
+    let showtime = match named {
+        Some(showtime) => showtime,
+        None => visit.showtime_of(id).await?,
+    };
+    refuse(showtime, visit, problem, &form).await
+}
+
+/// `POST /showtimes/{id}/checkout`: the buttons of the checkout that do not order. What was typed is kept.
+///
+/// `go` is `seats`: back to them; `more`: more time; `again`: holds the seats again; `look`: only shows how it stands.
+pub(super) async fn step_aside(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
+    if form.text("go") == "seats" {
+        visit.keep_typed(&form)?;
+        return visit.go_on(&path_of(id), None, None);
+    }
+    let (desk, hold) = (visit.desk.clone(), form.parsed::<HoldId>("hold").filter(|hold| hold.group() == id.group()));
+    let Some((caller, hold)) = visit.caller.zip(hold) else {
+        return refuse(id, visit, no_such_hold().into(), &form).await;
+    };
+    let done = match form.text("go") {
+        "more" => patiently(|| desk.extend_hold(caller, hold, &form.key))
+            .await
+            .map(|done| (Some(done.index), Some(Confirmation::Extended))),
+        "again" => lapse::retake(&visit, id, &form).await.map(|index| (Some(index), None)),
+        _ => patiently(|| desk.see_hold(caller, hold)).await.map(|_| (None, None)),
+    };
+    match done {
+        Ok((index, confirmation)) => {
+            visit.keep_typed(&form)?;
+            visit.go_on(&pay_path_of(id), index.map(|index| (id.group(), index)), confirmation)
+        }
+        Err(problem) => refuse(id, visit, problem, &form).await,
+    }
+}
+
+/// Shows the checkout again, or the page that has taken its place.
+async fn refuse(id: ShowtimeId, mut visit: Visit, problem: Problem, form: &Form) -> Result<Response, Problem> {
+    visit.keep_typed(form)?;
+    again(id, visit, &Query::of("pay", "1"), Refused { problem, form }).await
+}
+
+/// Whether the address looks mistyped, and the buyer was not asked about it yet.
+fn is_doubtful(form: &Form) -> bool {
+    form.text("email") != form.text("sure") && typed::meant_address(form.text("email")).is_some()
 }
 
 /// `POST /orders/{order}/pay`

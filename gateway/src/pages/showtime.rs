@@ -5,9 +5,11 @@
 //! ```
 
 use super::form::Form;
-use super::scene::{Scene, as_of, bill_of, path_of};
+use super::orders::order_path;
+use super::scene::{Scene, as_of, bill_of, path_of, pay_path_of};
 use super::visit::{FrameSettings, Visit, is_passing, notice_of};
-use super::{checkout, line, seats, values};
+use super::{checkout, lapse, line, seats, turns, values};
+use crate::desk::quantity;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::http::session::code_cookie;
@@ -15,9 +17,9 @@ use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_engine::{OrderState, ShowtimeId, TicketId};
+use vestibule_engine::{HoldId, OrderState, OrderView, ShowtimeId, TicketId};
 use vestibule_web::View;
-use vestibule_web::views::Notice;
+use vestibule_web::views::{Bought, Loss, Notice};
 
 /// How soon a page reloads that shows an old status, if nothing else is due earlier.
 const LATE_SECS: u32 = 10;
@@ -65,6 +67,7 @@ async fn draw(
 ) -> Result<Response, Problem> {
     let desk = Arc::clone(&visit.desk);
     let showtime = desk.mirror.showtime(id).await?;
+    visit.about = Some(id);
     let bill = bill_of(&desk, &showtime).await;
     let show = values::show(&showtime, bill.as_deref());
     let seen = async {
@@ -91,21 +94,35 @@ async fn draw(
     };
     let scene = Scene { showtime, status, bill, show, standing, channel, opened, now: desk.clock.now() };
 
-    if refused.is_none()
-        && let Some(order) = scene.standing.orders.iter().rev().find(|order| order.state == OrderState::PendingPayment)
-    {
-        return visit.go_on(&format!("/orders/{}", order.order), None, None);
+    // The form of a checkout, and the hold that it showed.
+    let of_checkout = refused.as_ref().and_then(|refused| Some((refused.form, refused.form.parsed::<HoldId>("hold")?)));
+    let is_due = |order: &&OrderView| match of_checkout {
+        Some((_, hold)) => order.hold == hold,
+        None => refused.is_none() && order.state == OrderState::PendingPayment,
+    };
+    if let Some(order) = scene.standing.orders.iter().rev().find(is_due) {
+        return visit.go_on(&order_path(order.order), None, None);
     }
+    visit.note_queue(id, turns::is_under_way(&scene.standing));
     let held = scene.held();
+    let lapsed = match of_checkout {
+        Some((form, _)) if held.is_none() && visit.caller.is_some() => lapse::view(&visit, &scene, form).await,
+        _ => None,
+    };
     if desk.is_only_accessible_left(&scene.showtime, &scene.status).await {
         visit.details.only_accessible.push(id.to_string());
     }
     let wants_to_pay = query.text("pay").is_some() || !scene.takes_holds();
-    let (view, renew_after) = match held {
-        Some(hold) if wants_to_pay => {
+    let (view, renew_after) = match (held, lapsed) {
+        (Some(hold), _) if wants_to_pay => {
             let typed = refused.as_ref().map(|refused| (refused.form, &refused.problem));
-            visit.details.seen = checkout::mark(hold);
-            (View::Checkout(checkout::checkout(&desk, &scene, hold, typed)), None)
+            visit.path = pay_path_of(id);
+            (View::Checkout(checkout::checkout(&mut visit, &scene, hold, typed)), None)
+        }
+        (_, Some((checkout, retake))) => {
+            visit.details.pay.until = of_checkout.and_then(|(form, _)| form.parsed("until")).unwrap_or_default();
+            visit.details.pay.retake = Some(retake);
+            (View::Checkout(checkout), None)
         }
         _ if held.is_some() || scene.is_inside() => {
             let form = refused.as_ref().map(|refused| refused.form);
@@ -127,12 +144,46 @@ async fn draw(
             _ => notice_of(problem),
         })
     });
-    // A visitor who came to pay but has no hold any more gets the reason for seeing another page.
-    let has_bought = scene.standing.orders.iter().any(|order| order.state == OrderState::Completed);
-    let is_late = refused.is_none() && held.is_none() && query.text("pay").is_some() && !has_bought;
-    let notice = notice.or(is_late.then_some(Notice::HoldGone));
+    let notice = match held {
+        Some(hold) if of_checkout.is_some_and(|(_, shown)| shown != hold.hold) => Some(Notice::HoldChanged),
+        Some(_) => notice,
+        None => without_hold(&mut visit, &scene, query, of_checkout.map(|(form, _)| form), notice),
+    };
     let as_of = as_of(&scene.status, scene.now, scene.show.starts_at.zone.as_deref());
     let renew_after = if as_of.is_some() { renew_after.or(Some(LATE_SECS)) } else { renew_after };
     let notice = notice.or(as_of);
     visit.page(status, &view, FrameSettings { heading: scene.heading(), renew_after, notice }).await
+}
+
+/// The notice for a visitor who holds no seats. Whoever came to pay is told why; whoever has paid, that they have.
+/// `checkout` is the form that they sent from there.
+fn without_hold(
+    visit: &mut Visit,
+    scene: &Scene,
+    query: &Query,
+    checkout: Option<&Form>,
+    notice: Option<Notice>,
+) -> Option<Notice> {
+    let details = &mut visit.details.pay;
+    details.bought = bought(scene);
+    let Some(pay) = query.text("pay") else { return notice };
+    details.loss = match checkout {
+        _ if visit.caller.is_none() => Some(Loss::Cookies),
+        Some(form) => lapse::loss(form, scene.now),
+        // A page whose timer has run out says so.
+        None => (pay == "late").then_some(Loss::Time),
+    };
+    let is_back_from_paying = details.bought.is_some() && details.loss.is_none();
+    notice.or((!is_back_from_paying).then_some(Notice::HoldGone))
+}
+
+/// The tickets that the visitor has for this showtime.
+fn bought(scene: &Scene) -> Option<Bought> {
+    let paid: Vec<_> = scene.standing.orders.iter().filter(|order| order.state == OrderState::Completed).collect();
+    let href = match paid[..] {
+        [] => return None,
+        [order] => order_path(order.order),
+        _ => "/tickets".to_owned(),
+    };
+    Some(Bought { quantity: paid.iter().map(|order| quantity(&order.places)).sum(), href })
 }

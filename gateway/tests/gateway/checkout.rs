@@ -1,0 +1,171 @@
+//! The checkout in a browser without scripts: whatever happens there, nothing that was typed is lost.
+
+use crate::support::World;
+use crate::support::browser::{Browser, ORIGIN, Page};
+use crate::turns::live_through;
+use serde_json::json;
+
+const TYPED: [(&str, &str); 3] = [("name", "Ann Ó Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
+
+/// A sale with a queue, and the addresses of its forms.
+struct Sale {
+    world: World,
+    path: String,
+    aside: String,
+}
+
+impl Sale {
+    async fn new() -> Self {
+        let world = World::new().found_at(ORIGIN);
+        world.cluster.name_history(1);
+        world.cluster.follow_newest_rules();
+        let path = format!("/showtimes/{}", world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await);
+        Self { world, aside: format!("{path}/checkout"), path }
+    }
+
+    /// A browser at the checkout with two seats and a place for standing, and the address that orders them.
+    async fn at_checkout(&self) -> (Browser<'_>, String) {
+        let (mut browser, path) = (Browser::new(&self.world), &self.path);
+        browser.open(path).await;
+        browser.submit(&format!("{path}/join"), &[("enter", "1")]).await.expect(200, "seats");
+        let hold = format!("{path}/hold");
+        let standing = browser.fill(&hold, &[("area", "Standing"), ("quantity", "1")]);
+        browser.submit(&hold, &[("seats", "Stalls-A-1"), ("seats", "Stalls-A-2")]).await.expect(200, "seats");
+        browser.send("POST", &hold, standing).await.expect(200, "seats");
+        let hold = browser.open(&format!("{path}?pay=1")).await.expect(200, "checkout").hold();
+        (browser, format!("/holds/{hold}/order"))
+    }
+
+    /// Presses a button of the checkout that does not order.
+    async fn press<'a>(&self, browser: &'a mut Browser<'_>, go: &str) -> &'a Page {
+        assert!(browser.page.says(&format!("name=\"go\" value=\"{go}\"")), "{}", browser.page.html);
+        let order = format!("/holds/{}/order", browser.page.hold());
+        let body = browser.fill(&order, &[TYPED[0], TYPED[1], ("go", go)]);
+        browser.send("POST", &self.aside, body).await
+    }
+}
+
+#[track_caller]
+fn has_typed(page: &Page) {
+    assert!(page.says("value=\"Ann Ó Byrne\"") && page.says("value=\"ann@example.org\""), "{}", page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn when_time_runs_out_the_same_seats_are_offered_again() {
+    let sale = Sale::new().await;
+    let (mut ann, order) = sale.at_checkout().await;
+    live_through(&sale.world, 301).await;
+    let page = ann.submit(&order, &TYPED).await.expect(410, "checkout");
+    assert!(
+        page.says("because time ran out") && page.says("still available") && !page.says("data-order"),
+        "{}",
+        page.html
+    );
+    has_typed(page);
+
+    let page = sale.press(&mut ann, "again").await.expect(200, "checkout");
+    assert!(page.says("Pay for 3 tickets") && page.says("Stalls-A-1") && page.says("Stalls-A-2"), "{}", page.html);
+    has_typed(page);
+    let order = format!("/holds/{}/order", page.hold());
+    ann.submit(&order, &TYPED).await.expect(200, "paid");
+    assert!(!ann.cookies.contains_key("__Host-typed"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn seats_that_have_gone_are_not_offered_and_what_was_typed_waits_for_others() {
+    let sale = Sale::new().await;
+    let (mut ann, order) = sale.at_checkout().await;
+    live_through(&sale.world, 301).await;
+    sale.at_checkout().await;
+    assert!(ann.submit(&order, &TYPED).await.says("no longer all available"), "{}", ann.page.html);
+    sale.press(&mut ann, "seats").await.expect(200, "seats");
+    ann.submit(&format!("{}/hold", sale.path), &[("quantity", "1")]).await;
+    has_typed(ann.open(&format!("{}?pay=1", sale.path)).await);
+
+    // The time to choose ends too.
+    let order = format!("/holds/{}/order", ann.page.hold());
+    live_through(&sale.world, 601).await;
+    assert!(ann.submit(&order, &TYPED).await.says("Your turn has ended, too"), "{}", ann.page.html);
+    sale.press(&mut ann, "seats").await.expect(200, "missed");
+}
+
+#[tokio::test(start_paused = true)]
+async fn more_time_and_back_to_the_seats_keep_what_was_typed() {
+    let sale = Sale::new().await;
+    let (mut ann, _) = sale.at_checkout().await;
+    live_through(&sale.world, 200).await;
+    let page = sale.press(&mut ann, "more").await.expect(200, "checkout");
+    assert!(page.says("keeping your seats for longer") && !page.says("data-left=\"100\""), "{}", page.html);
+    has_typed(page);
+    ann.cookies.remove("__Host-typed");
+    sale.press(&mut ann, "seats").await.expect(200, "seats");
+    has_typed(ann.open(&format!("{}?pay=1", sale.path)).await);
+}
+
+#[tokio::test(start_paused = true)]
+async fn neither_another_tab_nor_lost_cookies_are_blamed_on_the_time() {
+    let sale = Sale::new().await;
+    let (mut ann, order) = sale.at_checkout().await;
+    let (first_tab, pay) = (ann.fill(&order, &TYPED), format!("{}?pay=1", sale.path));
+    let mut forgetful = Browser::new(&sale.world);
+    assert!(forgetful.open(&pay).await.says("no longer recognise this browser"), "{}", forgetful.page.html);
+    let page = forgetful.send("POST", &order, first_tab.clone()).await;
+    assert!(page.says("no longer recognise this browser") && !page.says("time ran out"), "{}", page.html);
+
+    ann.open(&sale.path).await;
+    ann.submit(&order.replace("/order", "/release"), &[]).await;
+    let page = ann.send("POST", &order, first_tab.clone()).await;
+    assert!(page.says("removed them in another tab") && !page.says("time ran out"), "{}", page.html);
+    // With other seats in the basket, those are shown, and nothing is bought unseen.
+    ann.open(&sale.path).await;
+    ann.submit(&format!("{}/hold", sale.path), &[("quantity", "1")]).await;
+    let page = ann.send("POST", &order, first_tab).await;
+    assert!(page.says("have changed in another tab") && page.says("Pay for 1 ticket"), "{}", page.html);
+    has_typed(page);
+}
+
+#[tokio::test(start_paused = true)]
+async fn back_after_paying_shows_that_tickets_were_bought() {
+    let sale = Sale::new().await;
+    let (mut ann, order) = sale.at_checkout().await;
+    let with_errors = ann.fill(&order, &[("card", "tok_ok")]);
+    // Browsers keep a page with errors, so it must claim nothing that paying makes untrue.
+    let page = ann.submit(&order, &[("email", "ann"), ("card", "tok_ok")]).await.expect(422, "checkout");
+    assert!(page.says("Please check 2 fields") && !page.says("been charged"), "{}", page.html);
+    ann.submit(&order, &TYPED).await.expect(200, "paid");
+    let tickets = ann.path.clone();
+    for back in [format!("{}?pay=1", sale.path), sale.path.clone()] {
+        let page = ann.open(&back).await;
+        assert!(page.says("You have 3 tickets for this show") && !page.says("role=\"alert\""), "{}", page.html);
+        assert_eq!(page.link("/orders/"), tickets);
+    }
+    ann.send("POST", &order, with_errors).await.expect(200, "paid");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_mistyped_address_is_asked_about_once() {
+    let sale = Sale::new().await;
+    let (mut ann, order) = sale.at_checkout().await;
+    let typed = |email| [TYPED[0], ("email", email), TYPED[2]];
+    for email in ["ann@gmail", "ann@gmail", "ann@gmail,com", "ann@gmial.com"] {
+        let page = ann.submit(&order, &typed(email)).await.expect(422, "checkout");
+        assert!(page.says("Did you mean ann@gmail.com?"), "{email}: {}", page.html);
+    }
+    ann.submit(&order, &typed("ann@gmial.com")).await.expect(200, "paid");
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_is_ordered_stands_directly_above_the_button() {
+    let sale = Sale::new().await;
+    let (mut ann, order) = sale.at_checkout().await;
+    let checkout = ann.page.html.clone();
+    let declined = ann.submit(&order, &[TYPED[0], TYPED[1], ("card", "tok_declined")]).await.expect(200, "to_pay");
+    for html in [&checkout, &declined.html] {
+        // From the last field on.
+        let (_, rest) = html.rsplit_once("type=\"radio\"").unwrap();
+        let (above, _) = rest.split_once("data-order").unwrap();
+        let at =
+            ["Hamlet", "December 2026", "Stalls, row", "Total", "cannot be returned"].map(|words| above.find(words));
+        assert!(at.is_sorted() && at[0].is_some(), "{at:?}: {above}");
+    }
+}
