@@ -1,5 +1,5 @@
-// What all pages share: timers, announcements for screen readers, and extending a hold. Timers start from the remaining
-// seconds in the page, never from the clock of this device.
+// What all pages share: timers, times in the visitor's own zone, announcements for screen readers, and extending a hold.
+// Timers start from the remaining seconds in the page, never from the clock of this device.
 
 import { change, get } from "./api.js";
 import { all, one } from "./dom.js";
@@ -12,7 +12,6 @@ const SPEAK_AT = [120, 60, 30]; // seconds left that are announced
 const ASK_AT = 60; // seconds left at which the page offers more time
 const SAME_END = 3000; // milliseconds by which two responses may differ about the same end
 const SAID_FOR = 10; // seconds after which an announcement is removed, so that nobody reads it later
-const AWAY = 10; // seconds in the background after which the hold is read again
 
 /** Announces something to people who use a screen reader, after other announcements. @param {string} words */
 export function say(words) {
@@ -75,8 +74,11 @@ class Timer {
     // Hidden timers are ignored: the timer of a hold is hidden while there is none.
     if (this.element.offsetParent) {
       const mark = SPEAK_AT.find(passed);
-      if (mark && this.shown !== Infinity) say(text(`left-${mark}`));
-      if (passed(ASK_AT) && (isOfHold(this.element) || isOfSession(this.element))) offerMoreTime();
+      if (mark && this.shown !== Infinity && !this.element.closest("[data-turns]")) say(text(`left-${mark}`));
+      if (isOfHold(this.element) || isOfSession(this.element)) {
+        for (const echo of all("[data-echo]")) echo.textContent = spell(left);
+        if (passed(ASK_AT)) offerMoreTime();
+      }
       if (left === 0 && this.shown > 0) this.finish();
     }
     this.shown = left;
@@ -97,11 +99,29 @@ class Timer {
 /** @type {Map<HTMLElement, Timer>} */
 const timers = new Map();
 
-/** Starts the timers in a new part of the page. @param {ParentNode} [part] */
+/** Starts the timers in a new part of the page, and completes its times. @param {ParentNode} [part] */
 export function startTimers(part = document) {
   for (const element of all("[data-left]", part)) {
     if (element.dataset.left && !timers.has(element)) timers.set(element, new Timer(element));
   }
+  for (const time of all("time[data-local]", part)) addOwnTime(time);
+}
+
+/**
+ * Adds to a time what the visitor's own clock shows then, if that is something else.
+ *
+ *   <time datetime="2027-01-11T10:00+01:00" data-local="({time} your time)">10:00, Vienna time</time>
+ *
+ * @param {HTMLElement} time
+ */
+function addOwnTime(time) {
+  const [written, words] = [time.getAttribute("datetime") ?? "", time.dataset.local ?? ""];
+  delete time.dataset.local;
+  // Without its offset, it is read as a time of this device.
+  const [at, alike] = [new Date(written), new Date(written.slice(0, 16))];
+  if (Number.isNaN(at.getTime()) || at.getTime() === alike.getTime()) return;
+  const day = at.getDate() === alike.getDate() ? "" : `${at.toLocaleDateString(document.documentElement.lang, { weekday: "short" })} `;
+  time.append(" ", words.replace("{time}", `${day}${at.getHours()}:${String(at.getMinutes()).padStart(2, "0")}`));
 }
 
 /** Sets the remaining time of the hold. @param {number} seconds */
@@ -112,6 +132,12 @@ export function keepFor(seconds) {
     if (timer) timer.start(seconds);
     else timers.set(element, new Timer(element));
   }
+}
+
+/** Takes the end of the hold from a response. @param {import("./api.js").Answer} answer */
+function keepUntil({ body, secondsTo }) {
+  keepFor(secondsTo(body.expiresAt));
+  one("form[data-paying] input[name=until]")?.setAttribute("value", String(Date.parse(body.expiresAt)));
 }
 
 /** Only the timer of a hold has this role. @param {Element} element */
@@ -158,13 +184,16 @@ export function leaveHold() {
   location.assign(standing());
 }
 
-/** The hold has expired. With `?pay=1` the page explains that the seats are free again. */
+/** The hold has ended. With `?pay=` the next page says so, and with `late` that time ran out. */
 export function loseHold() {
-  location.assign(`${standing()}?pay=1`);
+  // The checkout cancels this event, and says it itself.
+  if (!document.dispatchEvent(new CustomEvent("holdend", { cancelable: true }))) return;
+  const isLate = all("[role=timer]").some((element) => timers.get(element)?.shown === 0);
+  location.assign(`${standing()}?pay=${isLate ? "late" : "1"}`);
 }
 
 async function offerMoreTime() {
-  if (!heldId() && !sessionId()) return;
+  if (!heldId() && !sessionId() || one("form[data-sent]")) return;
   const isWanted = () => dialog()?.dataset.of === (heldId() ? "hold" : "session");
   if (!isWanted()) {
     // This page is older than the hold. The server's current page has the dialog, if the hold can be extended.
@@ -189,12 +218,12 @@ async function extend(button) {
     for (const element of all("[data-session] [data-left]")) timers.get(element)?.start(answer.secondsTo(answer.body.expiresAt));
     say(text("staying"));
   } else if (answer.ok) {
-    keepFor(answer.secondsTo(answer.body.expiresAt));
+    keepUntil(answer);
     say(text("kept"));
   } else if (answer.body.code === "hold_total_reached" || answer.body.code === "session_total_reached") {
     tell(text(hold ? "no-more-time" : "no-more-choosing"));
     for (const other of all("[data-more]")) other.remove();
-  } else if (answer.status === 410 || answer.body.code === "not_admitted") {
+  } else if (answer.status === 410 || answer.status === 401 || answer.body.code === "not_admitted") {
     hold ? loseHold() : leaveHold();
   } else {
     tell(text("failed"));
@@ -216,6 +245,14 @@ document.addEventListener("click", (event) => {
   }
 });
 
+// After a click in a dialog, Chromium gives a field its focus back, but not its caret: what is typed then would be lost.
+document.addEventListener("close", () => {
+  const field = document.activeElement;
+  if (!(field instanceof HTMLInputElement)) return;
+  field.blur();
+  field.focus({ preventScroll: true });
+}, { capture: true });
+
 /** Copies the value of a field, and confirms it on the button. @param {HTMLButtonElement} button */
 async function copy(button) {
   const field = /** @type {HTMLInputElement | null} */ (one(button.dataset.copy ?? ""));
@@ -228,21 +265,18 @@ async function copy(button) {
   say(button.textContent);
 }
 
-// Timers may stop while a device sleeps, so the hold is read again when the page becomes visible.
-let leftAt = 0;
+// Timers may stop while a device sleeps, and another tab may have given the seats back. So the hold is read again when
+// the page becomes visible.
 document.addEventListener("visibilitychange", async () => {
-  if (document.hidden) {
-    leftAt = Date.now();
-    return;
-  }
   const hold = heldId();
-  if (!hold || Date.now() - leftAt < AWAY * 1000) return;
+  if (document.hidden || !hold) return;
   const answer = await get(`/holds/${hold}`);
-  if (answer.ok) keepFor(answer.secondsTo(answer.body.expiresAt));
+  if (hold !== heldId()) return;
+  if (answer.ok) keepUntil(answer);
   else if (answer.status === 410) loseHold();
 });
 
-// On another page than the checkout, `?pay=1` is removed from the address, so that a reload does not lead there.
+// On another page than the checkout, `?pay=` is removed from the address, so that a reload does not lead there.
 const here = new URL(location.href);
 if (here.searchParams.has("pay") && !one("form[action$='/order']")) {
   here.searchParams.delete("pay");
@@ -250,3 +284,14 @@ if (here.searchParams.has("pay") && !one("form[action$='/order']")) {
 }
 
 startTimers();
+
+// Scripts that few pages need are loaded only there.
+if (one("form[data-paying]")) import("./pay.js");
+if (one("[data-turn]")) import("./turn.js");
+// A queue may be joined or left in another tab.
+if (one("[data-turns]")) {
+  new BroadcastChannel("queues").onmessage = async ({ data: { showtime, isIn } }) => {
+    const isShown = all("[data-turn]").some((turn) => turn.dataset.of === showtime);
+    if (isIn !== isShown && one("[data-showtime]")?.dataset.showtime !== showtime) (await import("./turn.js")).renewIn(0);
+  };
+}

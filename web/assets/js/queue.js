@@ -6,16 +6,17 @@
 // comes.
 
 import { all, one } from "./dom.js";
-import { LineFeed } from "./live.js";
+import { notify, showSwitches } from "./notify.js";
 import { startTimers } from "./page.js";
 import { pauseAfter, spreadOf } from "./pause.js";
 import { placeParts, placeWhole, readPage } from "./renew.js";
+import { SharedFeed } from "./shared-feed.js";
 import { number } from "./texts.js";
 
 const RENEW_WITH_FEED = 60; // seconds; the estimated wait is a text, and changes slowly
 const TURN_AGAIN = 2; // seconds until the next try if the feed says that it is our turn, but the page does not yet
 
-/** @type {LineFeed | undefined} */
+/** @type {SharedFeed | undefined} */
 let feed;
 /** @type {any} */
 let known; // the status that the page shows
@@ -86,6 +87,8 @@ async function renew() {
     if (fresh.dataset.stand === "called" || before.stand === "before") chime();
     placeWhole(answer.page, answer.url);
     for (const box of all("[data-sound]")) /** @type {HTMLInputElement} */ (box).checked = sound !== undefined;
+    showSwitches();
+    if (fresh.dataset.stand === "called") notify(before.showtime, one("main [data-call]"));
   }
   const now = line();
   if (!now.renew) {
@@ -128,6 +131,8 @@ function follow(status) {
     renewIn(Math.random() * spreadOf(status));
   } else if (status.state !== before.state || status.message !== before.message) {
     renewIn(Math.random() * spreadOf(status)); // a change for everybody
+  } else if (place && !status.rateAchieved !== !before.rateAchieved) {
+    renewIn(1 + Math.random() * status.refreshIntervalSeconds); // it stands still, or moves again
   } else if (place && form(ahead) !== form(place - before.cursor - 1)) {
     renewIn(ahead < 3 ? 0 : now.renew); // "1 person is", no longer "2 people are"
   }
@@ -211,9 +216,13 @@ function chime(loudness = 1) {
 
 // ------------------------------------------------------------------------------------------------------------------
 
-const { showtime, renew: first } = line();
+const { showtime, stand, renew: first } = line();
+showSwitches();
+// The other tabs say where the visitor stands. After a reload of this one they have nothing to change.
+const isIn = ["before", "waiting", "paused", "called"].includes(stand) || line().place > 0;
+if (stand !== "lost") new BroadcastChannel("queues").postMessage({ showtime, isIn });
 if (first) {
-  feed = new LineFeed(showtime, follow, (connected) => connected || renewIn(0));
+  feed = new SharedFeed(showtime, follow, (connected) => connected || renewIn(0));
   renewIn(first);
   document.addEventListener("timerend", (event) => {
     event.preventDefault();

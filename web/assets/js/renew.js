@@ -10,19 +10,21 @@ const ANSWER_WITHIN = 10; // seconds
  * Reads a page of this site.
  * @param {string} url
  * @param {RequestInit} [options]
- * @returns {Promise<{page: Document, url: string, ok: boolean, retryAfter: number} | null>} null if no page came;
- *   `retryAfter`: seconds for which the server asks before the next try
+ * @param {number} [within] seconds after which it counts as unanswered
+ * @returns {Promise<{page: Document, url: string, ok: boolean, status: number, redirected: boolean, retryAfter: number} | null>}
+ *   null if no page came; `retryAfter`: seconds for which the server asks before the next try
  */
-export async function readPage(url, options = {}) {
+export async function readPage(url, options = {}, within = ANSWER_WITHIN) {
   const giveUp = new AbortController();
-  const deadline = setTimeout(() => giveUp.abort(), ANSWER_WITHIN * 1000);
+  const deadline = setTimeout(() => giveUp.abort(), within * 1000);
   try {
     const headers = { Accept: "text/html" };
     const response = await fetch(url, { ...options, headers: { ...headers, ...options.headers }, signal: giveUp.signal });
     if (!/text\/html/.test(response.headers.get("Content-Type") ?? "")) return null;
     const page = new DOMParser().parseFromString(await response.text(), "text/html");
     const retryAfter = response.ok ? 0 : Number(response.headers.get("Retry-After")) || 0;
-    return { page, url: response.url, ok: response.ok, retryAfter };
+    const { ok, status, redirected } = response;
+    return { page, url: response.url, ok, status, redirected, retryAfter };
   } catch {
     return null;
   } finally {

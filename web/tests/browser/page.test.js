@@ -33,3 +33,18 @@ await test("a renewed page changes its live parts and leaves alone what people h
   equal([stage.querySelector("[data-live=a]")?.textContent, document.title], ["<i>", "New"]);
   equal([stage.querySelector("details") === details, details?.open, stage.querySelector("[data-live=b]")?.firstChild === same], [true, true, true]);
 });
+
+await test("a time gets what the visitor's own clock shows, once, and only where that differs", () => {
+  const own = new Date(2027, 0, 11, 9, 0);
+  /** The same moment in a zone that is this many hours ahead. @param {number} hours */
+  const ahead = (hours) => {
+    const offset = hours * 60 - own.getTimezoneOffset();
+    const two = (/** @type {number} */ value) => String(Math.trunc(Math.abs(value))).padStart(2, "0");
+    const clock = new Date(own.getTime() + offset * 60_000).toISOString().slice(0, 16);
+    return `<time datetime="${clock}${offset < 0 ? "-" : "+"}${two(offset / 60)}:${two(offset % 60)}" data-local="({time} yours)">then</time>`;
+  };
+  stage.innerHTML = [0, 1, -10].map(ahead).join("|");
+  startTimers(stage);
+  startTimers(stage);
+  equal(stage.textContent, "then|then (9:00 yours)|then (Mon 9:00 yours)");
+});

@@ -72,6 +72,14 @@ await test("a server in trouble is asked again when it says, and later each time
   equal(pauses.at(-1), 20);
 });
 
+await test("when the queue comes to a standstill or moves again, the wait is read again", async () => {
+  answer(() => ({ body: page("waiting", 1, "Moving") }));
+  stream.tell(status(99, { message: "Bye", rateAchieved: 3 }));
+  await until(() => text("[data-live=message]") === "Moving");
+  const pauses = await pausesOf(0, () => stream.tell(status(99, { message: "Bye", rateAchieved: 0 })));
+  equal(pauses, [45, 1]);
+});
+
 await test("whoever saw the end of the sale sees that it goes on", async () => {
   answer(() => ({ body: page("closed", 0) }));
   stream.tell(status(98, { state: "closed", message: "Bye" }));

@@ -1,0 +1,64 @@
+//! What scripts add to waiting and paying: the call on any page, and a checkout that outlasts the connection.
+
+use crate::support::{Cluster, eventually, turn};
+use crate::{address, axe, driver, join, see_tickets};
+use serde_json::json;
+
+/// The window of a small laptop.
+const LAPTOP: (u32, u32) = (1366, 650);
+
+#[test]
+fn a_buyer_pays_without_a_connection_and_the_next_is_called_on_the_home_page() {
+    let _turn = turn();
+    let Some(driver) = driver("the call on other pages, and paying without a connection") else { return };
+    let cluster = Cluster::start(1, 1);
+    let showtime = cluster.sell(&cluster.token(), &["--max-active", "1"]);
+    let (ann, bob) = (driver.window(LAPTOP.0, LAPTOP.1), driver.window(LAPTOP.0, LAPTOP.1));
+    join(&ann, &cluster, &showtime);
+    ann.write("#best input[name=quantity]", "6");
+    ann.press("#best .row button.button");
+    ann.see(".basket [data-seat]");
+    join(&bob, &cluster, &showtime);
+    bob.see("[data-stand='waiting']");
+    bob.open(&cluster.urls()[0]);
+    bob.see("[data-turn='waiting']");
+
+    let checkout = format!("{}?pay=1", address(&cluster, &showtime));
+    ann.open(&checkout);
+    let is_in_sight = "const box = (it) => document.querySelector(it).getBoundingClientRect();
+        return ['[role=timer]', '.total', '[data-order]'].every((it) => box(it).top >= 0 && box(it).bottom <= innerHeight)";
+    assert_eq!(ann.run(is_in_sight), json!(true));
+    // The question about more time interrupts the typing, which then goes on.
+    ann.write("#name", "Ann By");
+    ann.run("document.getElementById('more-time').showModal()");
+    ann.press("[formmethod=dialog]");
+    ann.run_async("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
+    ann.keys("rne".chars());
+    assert_eq!(ann.run("return document.getElementById('name').value"), "Ann Byrne");
+    ann.write("#email", "ann@gmail");
+    ann.press("[data-order]");
+    ann.press("[data-meant]");
+    // What was typed outlasts a reload.
+    ann.open(&checkout);
+    eventually("the address is back", || (ann.run("return email.value") == "ann@gmail.com").then_some(()));
+
+    let connect = |is_on: bool| {
+        let network = json!({"offline": !is_on, "latency": 0, "downloadThroughput": -1, "uploadThroughput": -1});
+        ann.command("Network.enable", &json!({}));
+        ann.command("Network.emulateNetworkConditions", &network);
+    };
+    connect(false);
+    ann.press("[data-order]");
+    assert!(ann.see("[data-unanswered]").contains("don’t pay again"));
+    axe::check(&ann, "checkout without a connection");
+    connect(true);
+    see_tickets(&ann, 6);
+    ann.back();
+    assert!(ann.see(".notice.done").contains("You have 6 tickets"));
+
+    assert!(bob.see("[data-turn='called']").contains("It’s your turn: "));
+    assert!(bob.run("return document.title").as_str().is_some_and(|title| title.starts_with("It’s your turn")));
+    axe::check(&bob, "home with a call");
+    bob.press("[data-turn='called'] button");
+    bob.see("#best");
+}

@@ -1,0 +1,111 @@
+// One feed of a queue for all tabs of a browser. The tab that holds a lock keeps the connection, and passes on what it
+// hears. When it closes, the next tab gets the lock; when it is frozen, as on phones, another one takes the lock away.
+
+import { LineFeed } from "./live.js";
+
+const CHECK_EVERY = 20; // seconds between two questions whether the leading tab still runs
+const ANSWER_WITHIN = 3; // seconds
+
+/** A `LineFeed` that the tabs of this browser share. */
+export class SharedFeed {
+  /**
+   * @param {string} showtime
+   * @param {(status: any) => void} onStatus
+   * @param {(connected: boolean) => void} onState
+   */
+  constructor(showtime, onStatus, onState) {
+    this.showtime = showtime;
+    this.onStatus = onStatus;
+    this.onState = onState;
+    this.stopped = false;
+    this.flowsElsewhere = false;
+    /** @type {any} */
+    this.known = undefined;
+    this.wake = () => document.hidden || this.check();
+    // Without https there are no locks, and each tab has its own feed.
+    if (!navigator.locks) {
+      this.lead();
+      return;
+    }
+    this.tabs = new BroadcastChannel(`queue ${showtime}`);
+    this.tabs.onmessage = ({ data }) => this.hear(data);
+    document.addEventListener("visibilitychange", this.wake);
+    this.apply(false);
+    this.check();
+  }
+
+  /** Whether a live connection is open, here or in another tab. */
+  get flows() {
+    return this.feed ? this.feed.flows : this.flowsElsewhere;
+  }
+
+  stop() {
+    this.stopped = true;
+    clearTimeout(this.timer);
+    document.removeEventListener("visibilitychange", this.wake);
+    this.resign();
+    this.tabs?.close();
+  }
+
+  /** Asks for the lock, and leads from when it is granted. @param {boolean} steal whether to take it from its holder */
+  apply(steal) {
+    this.resign();
+    const application = new AbortController();
+    this.application = application;
+    const { signal } = application;
+    const hold = () => new Promise((release) => {
+      if (signal.aborted) return release(undefined);
+      signal.addEventListener("abort", release);
+      this.lead();
+    });
+    navigator.locks.request(`queue ${this.showtime}`, steal ? { steal } : { signal }, hold).catch((error) => {
+      if (signal.aborted) return;
+      // Another tab has taken the lock away, or this page may have none.
+      if (error.name === "AbortError") this.apply(false);
+      else this.lead();
+    });
+  }
+
+  lead() {
+    const onStatus = (/** @type {any} */ status) => {
+      this.known = status;
+      this.tabs?.postMessage({ status, flows: this.flows });
+      this.onStatus(status);
+    };
+    /** @type {LineFeed | undefined} */
+    this.feed = new LineFeed(this.showtime, onStatus, (connected) => {
+      this.tabs?.postMessage({ connected, flows: this.flows });
+      this.onState(connected);
+    });
+  }
+
+  resign() {
+    this.application?.abort();
+    this.feed?.stop();
+    this.feed = undefined;
+  }
+
+  /** Asks the leading tab for the status, and takes its place if it does not answer. */
+  check() {
+    clearTimeout(this.timer);
+    if (this.stopped) return;
+    this.isAnswered = false;
+    if (!this.feed) this.tabs?.postMessage({ asks: true });
+    this.timer = setTimeout(() => {
+      if (!this.isAnswered && !this.feed) this.apply(true);
+      this.timer = setTimeout(() => this.check(), CHECK_EVERY * 1000);
+    }, ANSWER_WITHIN * 1000);
+  }
+
+  /** @param {{asks?: true, status?: any, connected?: boolean, flows?: boolean}} message from another tab */
+  hear({ asks, status, connected, flows }) {
+    if (this.feed) return asks && this.tabs?.postMessage({ status: this.known, flows: this.flows });
+    if (asks) return;
+    this.isAnswered = true;
+    this.flowsElsewhere = Boolean(flows);
+    if (connected !== undefined) this.onState(connected);
+    if (!status || JSON.stringify(status) === JSON.stringify(this.known)) return;
+    this.known = status;
+    this.onStatus(status);
+  }
+}

@@ -1,0 +1,120 @@
+// The banner that says where the visitor stands in queues, on pages that are about something else. Numbers follow the
+// feed. When the words have to change, the banner is read again.
+//
+//   <aside data-turns><div data-turn="waiting" data-of="showtime_…" data-at="842" data-paused="false">
+
+import { all, one } from "./dom.js";
+import { notify } from "./notify.js";
+import { say, startTimers } from "./page.js";
+import { pauseAfter, spreadOf } from "./pause.js";
+import { readPage } from "./renew.js";
+import { SharedFeed } from "./shared-feed.js";
+import { number } from "./texts.js";
+
+const RENEW = 60; // seconds; the place may have been given up on another device
+const RENEW_NEXT = 3; // seconds, for the few whom the feed cannot tell: they are due, or have missed a call
+const RETRY = 5; // seconds at least
+
+const banner = /** @type {HTMLElement} */ (one("[data-turns]"));
+/** @type {Map<string, SharedFeed>} */
+const feeds = new Map();
+/** The last status of each queue. @type {Map<string, any>} */
+const known = new Map();
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let next;
+let plannedAt = 0;
+let failures = 0;
+let titled = ""; // what stands before the title of the page
+
+/** @param {string} showtime */
+function turnOf(showtime) {
+  return all("[data-turn]", banner).find((turn) => turn.dataset.of === showtime);
+}
+
+/** Reads the banner again after this many seconds, or earlier if that is already planned. @param {number} seconds */
+export function renewIn(seconds) {
+  const at = performance.now() + seconds * 1000;
+  if (seconds === Infinity || next !== undefined && at > plannedAt) return;
+  clearTimeout(next);
+  plannedAt = at;
+  next = setTimeout(renew, seconds * 1000);
+}
+
+/** Seconds until a turn is read again if nothing happens. @param {HTMLElement} turn */
+function paceOf({ dataset: { turn, of = "", at } }) {
+  const status = known.get(of);
+  if (turn === "unknown") return pauseAfter(failures, RETRY);
+  if (turn === "waiting") return Number(at) > (status?.cursor ?? 0) ? RENEW : RENEW_NEXT;
+  if (turn === "before") return status?.state === "open" ? status.refreshIntervalSeconds : RENEW;
+  return Infinity;
+}
+
+async function renew() {
+  next = undefined;
+  const own = one("[data-showtime]")?.dataset.showtime;
+  const answer = await readPage(own ? `/turns?except=${own}` : "/turns", { headers: { "Accept-Language": document.documentElement.lang } });
+  const fresh = answer?.ok ? one("[data-turns]", answer.page) : null;
+  failures = fresh && !one("[data-turn=unknown]", fresh) ? 0 : failures + 1;
+  if (!fresh) return renewIn(pauseAfter(failures, Math.max(RETRY, answer?.retryAfter ?? 0)));
+  const calls = all("[data-call]", fresh).filter((call) => !turnOf(call.dataset.of ?? "")?.dataset.call);
+  const focused = /** @type {HTMLElement | null | undefined} */ (document.activeElement?.closest("[data-turn]"));
+  banner.replaceChildren(...fresh.childNodes);
+  adopt();
+  if (focused) one("a, button", turnOf(focused.dataset.of ?? "") ?? banner)?.focus({ preventScroll: true });
+  for (const call of calls) {
+    say(`${call.dataset.call}. ${call.dataset.callText}`);
+    notify(call.dataset.of ?? "", call);
+  }
+}
+
+/** Follows the queues that the banner names now, and no others. */
+function adopt() {
+  const turns = all("[data-turn]", banner);
+  banner.hidden = turns.every((turn) => turn.hidden);
+  const waiting = turns.filter((turn) => turn.matches("[data-turn=before], [data-turn=waiting]"));
+  const wanted = waiting.map((turn) => turn.dataset.of ?? "");
+  for (const [showtime, feed] of feeds) {
+    if (wanted.includes(showtime)) continue;
+    feed.stop();
+    feeds.delete(showtime);
+    known.delete(showtime);
+  }
+  for (const showtime of wanted.filter((showtime) => !feeds.has(showtime))) {
+    feeds.set(showtime, new SharedFeed(showtime, (status) => follow(showtime, status), () => {}));
+  }
+  const call = one("[data-call]", banner)?.dataset.call;
+  banner.classList.toggle("called", Boolean(call));
+  const title = document.title.startsWith(titled) ? document.title.slice(titled.length) : document.title;
+  titled = call ? `${call} · ` : "";
+  document.title = titled + title;
+  startTimers(banner);
+  renewIn(Math.min(...turns.map(paceOf)) * (0.8 + Math.random() * 0.4));
+}
+
+/** @param {string} showtime @param {any} status */
+function follow(showtime, status) {
+  const [turn, before] = [turnOf(showtime), known.get(showtime)];
+  known.set(showtime, status);
+  if (!turn) return;
+  const ahead = Number(turn.dataset.at) - status.cursor - 1;
+  const shown = one("[data-before]", turn);
+  if (shown && ahead > 0) shown.textContent = number(ahead);
+  // Before the first status, the page says in which states the queue may be.
+  const usual = turn.dataset.turn === "before" ? ["scheduled", "prequeue"] : [turn.dataset.paused === "true" ? "paused" : "open"];
+  const hasChanged = before ? before.state !== status.state : !usual.includes(status.state);
+  const isNews = before?.cursor !== status.cursor && (ahead < 0 || ahead === 0 && shown !== null);
+  if (isNews) renewIn(0);
+  else if (hasChanged) renewIn(Math.random() * spreadOf(status));
+}
+
+// The scripts of the page take the end of any timer for that of their own.
+banner.addEventListener("timerend", (event) => {
+  event.stopPropagation();
+  event.preventDefault();
+  /** @type {HTMLElement} */ (event.target).closest("[data-turn]")?.remove();
+  adopt();
+  renewIn(2);
+});
+// Timers may stop while a device sleeps, and another tab may have taken the turn.
+document.addEventListener("visibilitychange", () => document.hidden || banner.hidden || renewIn(Math.random()));
+adopt();

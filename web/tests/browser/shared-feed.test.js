@@ -1,0 +1,63 @@
+import { notify } from "../../assets/js/notify.js";
+import { SharedFeed } from "../../assets/js/shared-feed.js";
+import { equal, test, until } from "./harness.js";
+import { Stream } from "./server.js";
+
+const open = () => Stream.all.filter((stream) => stream.readyState === Stream.OPEN);
+
+/** The feed of one more tab, and the cursors that it hears. */
+function tab() {
+  /** @type {number[]} */
+  const heard = [];
+  return { heard, feed: new SharedFeed("shared", (status) => heard.push(status.cursor), () => {}) };
+}
+
+await test("all tabs hear one connection, a later one at once, and the next takes over when its tab closes", async () => {
+  const [first, second] = [tab(), tab()];
+  await until(() => open().length === 1);
+  open()[0].tell({ cursor: 1 });
+  const third = tab();
+  await until(() => second.heard.length && third.heard.length);
+  equal([Stream.all.length, third.feed.flows], [1, true]);
+  first.feed.stop();
+  await until(() => Stream.all.length === 2);
+  open()[0].tell({ cursor: 2 });
+  await until(() => third.heard.length === 2);
+  equal([first.heard, second.heard, third.heard, open().length], [[1], [1, 2], [1, 2], 1]);
+  for (const { feed } of [second, third]) feed.stop();
+  Stream.all.length = 0;
+});
+
+await test("a tab that is frozen loses the connection to one that runs", async () => {
+  const frozen = tab();
+  await until(() => open().length === 1);
+  frozen.feed.hear = () => {};
+  const awake = tab();
+  await until(() => awake.feed.feed && !frozen.feed.feed && open().length === 1);
+  open()[0].tell({ cursor: 3 });
+  equal(awake.heard, [3]);
+  for (const { feed } of [frozen, awake]) feed.stop();
+  Stream.all.length = 0;
+});
+
+await test("only whoever has asked for it, and looks elsewhere, is notified", async () => {
+  const [real, hasFocus] = [window.Notification, document.hasFocus];
+  /** @type {unknown[]} */
+  const shown = [];
+  window.Notification = /** @type {any} */ (class {
+    static permission = "granted";
+    constructor(/** @type {string} */ title, /** @type {NotificationOptions} */ { body, tag }) {
+      shown.push([title, body, tag]);
+    }
+  });
+  const call = document.createElement("div");
+  Object.assign(call.dataset, { call: "Your turn", callText: "Hamlet" });
+  for (const [isAsked, isLooking] of [[false, false], [true, true], [true, false]]) {
+    if (isAsked) localStorage.setItem("notify", "on");
+    document.hasFocus = () => isLooking;
+    await notify("s", call);
+  }
+  localStorage.removeItem("notify");
+  [window.Notification, document.hasFocus] = [real, hasFocus];
+  equal(shown, [["Your turn", "Hamlet", "turn s"]]);
+});
