@@ -1,113 +1,130 @@
-## The line, in the order in which people see its states
+## The queue, in the order in which people see its states
 
-line-outside-head = The line is open
-line-opens-today = The sale opens at { $clock }
-line-opens-later = The sale opens on { $day } at { $clock }
-line-opens-in = That is in { $time }.
+line-outside-head = Tickets are on sale
+line-opens-today = Tickets go on sale at { $clock }
+line-opens-later = Tickets go on sale on { $day } at { $clock }
+line-opens-in = That’s in { $time }.
+time-in = { $city } time
+time-yours = ({ $time } your time)
 line-waiting-now = { $count ->
-    [0] Nobody is in the line.
-    [one] { $count } person is in the line.
-   *[other] { $count } people are in the line.
+    [one] { $count } person is in the queue.
+   *[other] { $count } people are in the queue.
 }
-line-no-hurry = Everybody who is here by then gets a place by lot, so there is no need to hurry.
-line-lots = Everybody who joins by { $clock } gets a place by lot, so there is no need to hurry. Whoever joins later stands behind them.
-line-full = All seats are taken just now; some may come back.
-line-join = Join the line
+line-no-hurry = Everyone who joins by then gets a random place in the queue, so there’s no need to hurry.
+line-lots = Everyone who joins by { $clock } gets a random place in the queue, so there’s no need to hurry. Anyone who joins later goes behind them.
+line-full = All seats are taken at the moment, but some may become available again.
+line-join = Join the queue
 
-line-not_yet-head = The line is not open yet
-line-joins-at = You can join it from { $when }.
-line-joins-unknown = The theatre has not said yet when it opens. Please come back later.
-line-sale-at = The sale opens at { $when }.
+line-not_yet-head = The queue isn’t open yet
+line-joins-at = You can join from { $when }.
+line-joins-unknown = The organiser hasn’t announced when it opens. Please check back later.
+line-sale-at = Tickets go on sale on { $when }.
 
-line-before-head = The sale opens soon
-line-here = You are here, and that is all you need to do.
+line-before-head = Tickets go on sale soon
+line-here = You’ve joined, and there’s nothing more you need to do.
 line-number = Your number
-line-lot = When the sale opens, everybody who is here gets a place by lot. Coming earlier or pressing reload changes nothing.
-line-lots-mine = In { $time } everybody who has joined by then gets a place by lot. Pressing reload changes nothing.
-line-late = You joined after the list for the draw was closed, so you stand behind everybody who is drawn. Pressing reload changes nothing.
-line-order = People come in by this number. Pressing reload changes nothing.
+line-in-draw = You’re in the draw
+line-late-head = You’re in the queue
+line-lot = When the sale opens, everyone here gets a random place in the queue. Arriving early or refreshing the page makes no difference.
+line-lots-mine = In { $time }, everyone who has joined gets a random place in the queue. Refreshing the page makes no difference.
+line-late = You joined after the draw closed, so you’re behind everyone who is in it. Refreshing the page makes no difference.
+line-order = People are let in by number. Refreshing the page makes no difference.
 sound-opens = Play a sound when the sale opens
 line-next = What happens next
 line-next-open = The sale opens
-line-next-draw = Places are drawn. You see yours and how long it will take.
-line-next-order = The line moves. You see how long it will take.
+line-next-draw = Places are drawn. You see yours, and how long the wait is.
+line-next-order = The queue starts to move. You see how long the wait is.
 line-next-turn = Your turn
-line-next-turn-text = You have { $claim } to come in, then { $session } to choose { $max ->
+line-next-turn-text = You have { $claim } to start, then { $session } to choose { $max ->
     [one] { $max } seat
    *[other] up to { $max } seats
 }.
 line-next-seats = Seats chosen
-line-next-seats-text = They are kept for you while you pay.
-line-here-now = Here now
+line-next-seats-text = We keep them for you while you pay.
+line-here-now = Waiting now
 line-for-seats = { $count ->
     [one] for { $count } seat.
    *[other] for { $count } seats.
 }
-line-not-all = Not everybody will get one, and we would rather say so now.
-line-cheat = Can anybody cheat the draw?
-line-cheat-text = Everybody can check it. A secret is sealed before anybody joins, and once it is opened, anybody can work out every place again.
+line-not-all = Not everyone will get a ticket, and we’d rather tell you now.
+line-cheat = Is the draw fair?
+line-cheat-text = The order depends on a public random number that nobody can know in advance, not even the organiser. Afterwards, anyone can check every place.
+line-cheat-trust = Other buyers can’t influence it, and anyone can check the result afterwards. It uses no public random number, though, so you do have to trust whoever runs the sale.
 line-draw-see = How the draw works
 
 line-waiting-title = { $ahead ->
-    [0] You are next
+    [0] You’re next
    *[other] { $ahead } ahead of you
 }
 line-waiting-head = { $ahead ->
-    [0] You are next
+    [0] You’re next
     [one] <span class="number" data-ahead>{ $ahead }</span> person is ahead of you
    *[other] <span class="number" data-ahead>{ $ahead }</span> people are ahead of you
 }
-line-eta = Your turn comes in about <strong>{ $wait }</strong>.
-line-eta-soon = Your turn comes in <strong>less than a minute</strong>.
-line-eta-unknown = The line is not moving just now. How long it will take shows here as soon as it does.
-line-stands = The line stands still, because all seats are taken at this moment. Some may come back, and the first in line get them.
-line-called = Now coming in: place <b class="num" data-called>{ $place }</b>
+line-eta = It should be your turn in <strong>{ $wait }</strong>.
+line-eta-soon = It should be your turn in <strong>less than a minute</strong>.
+line-eta-unknown = The queue isn’t moving at the moment. We’ll show the wait as soon as it does.
+line-slow = { $room ->
+    [one] The queue is moving slowly, because only one person can choose seats at a time.
+   *[other] The queue is moving slowly, because only { $room } people can choose seats at a time.
+}
+line-still = The queue is <strong>standing still</strong> at the moment.
+line-still-why = It moves on as soon as someone finishes choosing seats.
+line-still-eta = Your wait could be { $wait }.
+line-stands = The queue is standing still, because all seats are taken at the moment. Any that become available go to the front of the queue.
+line-called = Now calling place <b class="num" data-called>{ $place }</b>
 line-progress = Places called, out of the { $place } up to yours
 line-place = Your place
-line-kept = It is kept for you. You may lock the phone or open other pages. When your turn comes, you have { $claim } to come in.
-sound-turn = Play a sound when it is my turn
-line-drawn = In the draw you had number { $number }.
+line-kept = It’s safe even if you close this page, but we can only alert you while one of our pages is open. When it’s your turn, you have { $claim } to start.
+sound-turn = Play a sound when it’s my turn
+notify-turn = Notify me when it’s my turn
+notify-blocked = Your browser doesn’t allow notifications from this site. You can change that in its settings.
+line-drawn = Your place was drawn at random. Your draw ticket was no. { $number }.
 
-line-paused-head = The line is paused
+line-paused-head = The queue is paused
 line-paused-lead = { $ahead ->
-    [0] Nobody comes in just now, and nobody loses a place. You are next.
-    [one] Nobody comes in just now, and nobody loses a place. There is still { $ahead } person ahead of you.
-   *[other] Nobody comes in just now, and nobody loses a place. There are still { $ahead } people ahead of you.
+    [0] Nobody is being let in at the moment, and nobody loses their place. You’re next.
+    [one] Nobody is being let in at the moment, and nobody loses their place. There is { $ahead } person ahead of you.
+   *[other] Nobody is being let in at the moment, and nobody loses their place. There are { $ahead } people ahead of you.
 }
-line-stopped = Stopped at place <b class="num" data-called>{ $place }</b>
-line-paused-kept = It is kept for you. A new waiting time shows here as soon as the line moves.
+line-stopped = Paused at place <b class="num" data-called>{ $place }</b>
+line-paused-kept = We keep it for you, and show the wait as soon as the queue moves again.
 
-line-called-head = It is your turn
-line-come-in = Come in within { $time }
+line-called-head = It’s your turn
+line-come-in = Start within { $time }
 line-inside = { $max ->
-    [one] Inside, you have { $session } to choose { $max } seat.
-   *[other] Inside, you have { $session } to choose up to { $max } seats.
+    [one] You then have { $session } to choose { $max } seat.
+   *[other] You then have { $session } to choose up to { $max } seats.
 }
-line-if-not = If you do not come in, the next person does. Your place is kept: join the line again, and you are called next.
+line-if-not = If you don’t start in time, the next person is let in. You keep your place: rejoin the queue and you’ll be called next.
 
-line-missed-head = Your turn has passed
-line-missed-lead = The door was open for you, and then the next person came in. Nothing was charged.
-line-missed-kept = Your place is kept. Join the line again, and you are called next.
-line-rejoin = You can join the line again, at its end.
-line-join-again = Join the line again
+line-missed-head = You missed your turn
+line-missed-lead = You didn’t start in time, so the next person was let in. You haven’t been charged.
+line-missed-kept = We’ve kept your place. Rejoin the queue and you’ll be called next.
+line-over-head = Your time to choose ran out
+line-over-lead = You haven’t been charged.
+line-rejoin = You can rejoin at the end of the queue.
+line-rejoin-empty = Nobody is waiting, so you can start again.
+line-join-again = Rejoin the queue
+line-start-again = Start again
 
 line-closed-head = The sale has ended
 line-closed-at = Online booking closed on { $when }.
 line-closed-lead = Seats can no longer be booked here.
-line-closed-kept = You keep your place in line. If the sale goes on, this page shows it.
-line-replaced = The organiser has begun a new sale in its place. Tickets bought here stay valid; to get one, join there.
+line-closed-kept = You keep your place in the queue. If the sale resumes, you’ll see it here.
+line-replaced = The organiser has replaced this sale with a new one. Tickets bought here are still valid.
 line-replaced-see = Go to the new sale
-line-have-tickets = You have tickets?
+line-have-tickets = Already have tickets?
 line-open-tickets = Open my tickets
 
-line-sold_out-head = All seats are sold
-line-sold_out-lead = We are sorry.
+line-sold_out-head = Sold out
+line-sold_out-lead = We’re sorry, all seats have been sold.
 line-sold_out-ahead = { $ahead ->
-    [one] We are sorry: the last one went with { $ahead } person still ahead of you.
-   *[other] We are sorry: the last one went with { $ahead } people still ahead of you.
+    [one] We’re sorry: the last seat went with { $ahead } person still ahead of you.
+   *[other] We’re sorry: the last seat went with { $ahead } people still ahead of you.
 }
-line-come-back = Seats do come back, when a payment fails or somebody returns a ticket. Then they show here.
-line-returns = Seats do come back, when a payment fails or somebody returns a ticket. The first in line get them.
+line-come-back = Seats sometimes become available again, when a payment fails or a ticket is refunded. You’ll see them here if they do.
+line-returns = Seats sometimes become available again, when a payment fails or a ticket is refunded. They go to the front of the queue.
 
 line-lost-head = Your place is safe
 line-lost-ahead = { $ahead ->
@@ -116,51 +133,70 @@ line-lost-ahead = { $ahead ->
 }
 line-lost-called = At { $when }: place <b class="num">{ $place }</b>
 line-lost-link = You can also open your place on another device:
-lost-server = We cannot ask the line just now. Your place is safe.
-lost-server-kept = It is kept, and this page tries again by itself.
+lost-server = We can’t reach the queue at the moment. Your place is safe.
+lost-server-kept = This page will try again automatically.
 lost-here = This page has no connection. Your place is safe.
-lost-kept = It is kept by the theatre, not by this device.
+lost-kept = It’s stored with us, not on this device.
 lost-again = Trying again in <span class="num" data-left></span>.
 
 ## Beside it
 
-line-message = From the theatre
+line-message = From the organiser
 line-left = Seats left
-line-link = Keep my place on another device
-line-link-scan = Scan this code with the other device, or send yourself the link. Both then show the same place.
-line-link-picture = Code that opens your place in the line
+line-link = Open my place on another device
+line-link-scan = Scan this code with the other device, or send yourself the link. Both devices then show the same place.
+line-link-picture = QR code that opens your place in the queue
 line-link-open = Link to my place
-line-link-secret = Whoever has this link has your place. Send it only to yourself.
-line-leave = Give up my place
-line-leave-lost = Everybody behind you moves up by one. You cannot get this place back.
+line-link-secret = Anyone with this link can use your place, so don’t share it.
+line-leave = Leave the queue
+line-leave-lost = You’ll lose your place, and can’t get it back.
 line-leave-button = Give up my place
-renews = This page loads anew by itself, to show how the line moves.
-renews-stop = Turn that off
-still = This page does not load anew by itself. To see how the line moves, load it yourself.
-still-end = Turn that on again
+renews = This page refreshes automatically to show how the queue is moving.
+renews-stop = Turn this off
+still = This page doesn’t refresh automatically. Refresh it to see how the queue is moving.
+still-end = Turn it back on
+
+## Where the visitor stands, on every other page
+
+turn-all = Your places in the queue
+turn-before = You’ve joined the queue. The sale hasn’t started yet.
+turn-waiting = { $ahead ->
+    [0] Your place: <b class="num">{ $place }</b>. You’re next.
+   *[other] Your place: <b class="num">{ $place }</b>, with <b class="num" data-before>{ $ahead }</b> ahead of you.
+}
+turn-paused = The queue is paused.
+turn-full = All seats are taken at the moment.
+turn-called = It’s your turn: { $time }
+turn-start = Start
+turn-notify = { $title }: start choosing seats within { $time }.
+turn-inside = You have { $time } left to choose seats.
+turn-holds = Your seats are kept for { $time }.
+turn-missed = Your turn has ended. You can rejoin the queue.
+turn-see = View queue
+turn-continue = Continue
 
 ## A place that comes from another device
 
-place-head = Your place in the line
-place-text = Open it here, and both devices show the same place. Nothing is lost on the other one.
+place-head = Your place in the queue
+place-text = Open it here, and both devices will show the same place. You can carry on with either.
 place-button = Open my place here
 place-ends = The link works until { $when }.
 
 ## How a form went
 
-notice-left = You have given up your place.
+notice-left = You’ve left the queue.
 notice-not_called_yet = { $ahead ->
-    [one] It is not your turn yet: { $ahead } person is ahead of you.
-   *[other] It is not your turn yet: { $ahead } people are ahead of you.
+    [one] It’s not your turn yet: { $ahead } person is ahead of you.
+   *[other] It’s not your turn yet: { $ahead } people are ahead of you.
 }
-notice-not_called_yet-next = Your place is kept.
-notice-not_admitted = Your time inside is over.
-notice-not_admitted-next = Nothing was charged. You can join the line again.
-notice-line_full = The line is full.
+notice-not_called_yet-next = You still have your place.
+notice-not_admitted = Your time ran out.
+notice-not_admitted-next = You haven’t been charged. You can rejoin the queue.
+notice-line_full = The queue is full.
 notice-line_full-next = Please try again in a few minutes.
-notice-awaits_randomness = The line waits for the public random number of its draw.
-notice-awaits_randomness-next = It opens by itself as soon as that is there.
+notice-awaits_randomness = The queue is waiting for the public random number for its draw.
+notice-awaits_randomness-next = It opens automatically once that has been published.
 notice-draw_announced = The draw was announced for a later time.
-notice-draw_announced-next = Who trusts that time would come too late. To draw earlier, change when the sale opens: everybody then sees that it was moved.
+notice-draw_announced-next = People relying on that time would miss it. To draw earlier, change when the sale opens, so that everyone can see it has moved.
 wait-minutes = { $from } to { $to } minutes
 wait-hours = { $from } to { $to } hours

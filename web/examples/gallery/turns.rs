@@ -1,0 +1,63 @@
+//! The banner that says where a visitor stands, queues that are slow, and checkouts at which something has happened.
+
+use super::{Sample, show};
+use vestibule_web::View;
+use vestibule_web::views::Retake::{Free, Outside, Taken};
+use vestibule_web::views::{Bought, Delay, Loss, Notice, Place, Stand, Turn};
+
+/// A new sample like the one called `base`, which is called `base-what`.
+fn like<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut Sample {
+    let sample = samples.iter().find(|sample| sample.name == base).unwrap_or_else(|| panic!("no sample {base}"));
+    samples.push(Sample { name: format!("{base}-{what}"), ..sample.clone() });
+    samples.last_mut().expect("it was just added")
+}
+
+pub(super) fn add_all(samples: &mut Vec<Sample>) {
+    let place = Place { place: 842, ahead: 377, called: 464, number: None };
+    let called = Turn::Called { show: show(), ticket: "ticket_13".to_owned(), left: 100 };
+    for (what, turn) in [
+        ("before", Turn::Before { show: show() }),
+        ("waiting", Turn::Waiting { show: show(), place, paused: false, full: false }),
+        ("full", Turn::Waiting { show: show(), place, paused: false, full: true }),
+        ("paused", Turn::Waiting { show: show(), place, paused: true, full: false }),
+        ("called", called.clone()),
+        ("inside", Turn::Inside { show: show(), holds: false, left: 491 }),
+        ("holds", Turn::Inside { show: show(), holds: true, left: 171 }),
+        ("missed", Turn::Missed { show: show() }),
+        ("unknown", Turn::Unknown { showtime: show().showtime }),
+    ] {
+        like(samples, "home", &format!("turn-{what}")).details.line.turns = Some(vec![turn]);
+    }
+    like(samples, "seats", "turn").details.line.turns = Some(vec![called]);
+
+    like(samples, "queue-waiting", "slow").details.line.delay = Some(Delay::Slow { room: 3 });
+    like(samples, "queue-waiting", "standstill").details.line.delay = Some(Delay::Still);
+    like(samples, "queue-before", "beacon").details.line.has_beacon = true;
+    for (what, stand) in [
+        ("empty", Stand::Outside { opens_at: None, opens_in: None, draw: false, waiting: Some(0), paused: false }),
+        ("over", Stand::Missed { rejoin: true, waiting: Some(0), left: Some(12) }),
+    ] {
+        if let View::Line(line) = &mut like(samples, "queue-outside", what).view {
+            line.stand = stand;
+        }
+    }
+    of_checkout(samples);
+}
+
+fn of_checkout(samples: &mut Vec<Sample>) {
+    for (base, what, loss, retake) in [
+        ("checkout", "late", Loss::Time, Some(Free)),
+        ("checkout", "late-outside", Loss::Time, Some(Outside)),
+        ("checkout", "removed", Loss::Removed, Some(Taken)),
+        ("seats-first", "late", Loss::Time, None),
+        ("queue-outside", "cookies", Loss::Cookies, None),
+    ] {
+        let sample = like(samples, base, what);
+        (sample.details.pay.loss, sample.details.pay.retake) = (Some(loss), retake);
+        sample.frame.notice = Some(Notice::HoldGone);
+    }
+    let slip = &mut like(samples, "checkout-errors", "slip").details.pay;
+    (slip.meant, slip.may_insist) = (Some("ann@gmail.com".to_owned()), true);
+    let bought = Bought { quantity: 2, href: "/orders/order_8F3K22".to_owned() };
+    like(samples, "seats-first", "bought").details.pay.bought = Some(bought);
+}
