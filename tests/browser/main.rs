@@ -10,6 +10,7 @@ mod simulator;
 #[path = "../support/mod.rs"]
 mod support;
 mod tickets;
+mod turns;
 
 use driver::{Driver, ENTER, SPACE, TAB, Window};
 use serde_json::json;
@@ -103,14 +104,13 @@ fn a_buyer_waits_is_called_and_comes_from_the_map_to_the_ticket() {
     first.picture("event-phone");
     first.press("a.button.main[href^='/showtimes/']");
     first.press("form[action$='/join'] button");
-    first.see("form[action$='/claim']");
+    first.see("#best");
     join(&second, &cluster, &showtime);
     second.see("[data-stand='waiting']");
     second.picture("waiting-desk");
     axe::check(&second, "waiting");
 
     // Without script: the best two seats.
-    first.press("form[action$='/claim'] button");
     first.write("#best input[name=quantity]", "2");
     first.press("#best .row button.button");
     first.see(".basket [data-seat]");

@@ -2,6 +2,7 @@
 
 mod about;
 mod seats;
+pub(crate) mod turns;
 
 use crate::{
     Frame, Language, View, assets_url, codes, formats, phrases,

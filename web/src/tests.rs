@@ -351,14 +351,14 @@ fn counts_have_their_plural_forms() {
     let people = "people are ahead of you";
     assert_eq!(
         all(Language::English),
-        ["You are next".into(), "1 person is ahead of you".into(), format!("2 {people}"), format!("800 {people}")]
+        ["You’re next".into(), "1 person is ahead of you".into(), format!("2 {people}"), format!("800 {people}")]
     );
-    let people = "Menschen sind vor Ihnen";
+    let people = "Personen sind vor Ihnen";
     assert_eq!(
         all(Language::German),
         [
             "Gleich sind Sie an der Reihe".into(),
-            "1 Mensch ist vor Ihnen".into(),
+            "1 Person ist vor Ihnen".into(),
             format!("2 {people}"),
             format!("800 {people}")
         ]
@@ -387,7 +387,7 @@ fn without_script_the_line_renews_itself_until_told_not_to() {
     frame.still = true;
     let still = html(&view, &frame);
     assert!(!still.contains("http-equiv") && !still.contains("data-renew") && !still.contains("data-then"));
-    assert!(still.contains("This page does not load anew by itself."));
+    assert!(still.contains("This page doesn’t refresh automatically."));
 }
 
 #[test]

@@ -57,7 +57,10 @@ pub(super) async fn pass(State(edge): State<Arc<Edge>>, request: Request, next: 
         let problem = problem.come_again(|| desk.returns.next_secs());
         let bare = response;
         let id = request_id.to_str().unwrap_or_default();
-        let page = reader.and_then(|(uri, headers)| pages::problem::page(desk, &problem, &uri, &headers, id));
+        let page = match reader {
+            Some((uri, headers)) => pages::problem::page(desk, &problem, &uri, &headers, id).await,
+            None => None,
+        };
         response = page.unwrap_or_else(|| problem.render(id));
         // Headers of the bare response, such as `Allow`, are kept.
         for (name, value) in bare.headers() {

@@ -8,6 +8,8 @@
 //! `visit`: who sends the request. `form`: the fields of a form, `upload`: with a file. `scene`: what the pages of a showtime
 //! are made from; `line`, `seats`, `checkout`: those pages; `showtime`: chooses one for a visitor; `line_forms`, `hold_forms`,
 //! `paying`: what is sent from them. `orders`: the page of an order. `draw`: how the line was drawn.
+//! `position`, `estimate`: where a ticket stands, and how long it waits. `turns`: the banner that says so. `lapse`: a
+//! checkout whose seats are no longer held. `typed`: what was typed there.
 //! `about`: what all of them tell of a show and its seller. `short_link`: tickets, and
 //! `place`: a place opened on another device. `problem`: error pages. `organiser`: pages for the staff of a house.
 //! `cluster`: the page for operators. `api`: the JSON calls, for programmers.
@@ -19,21 +21,26 @@ mod catalogue;
 mod checkout;
 mod cluster;
 mod draw;
+mod estimate;
 mod form;
 mod hold_forms;
 mod html;
+mod lapse;
 mod line;
 mod line_forms;
 mod orders;
 mod organiser;
 mod paying;
 mod place;
+mod position;
 pub(crate) mod problem;
 mod scene;
 mod seats;
 mod short_link;
 mod showtime;
 mod tickets;
+mod turns;
+mod typed;
 mod upload;
 mod values;
 mod visit;
@@ -54,6 +61,8 @@ table! {
     POST "/showtimes/{showtime}/claim" Owner => line_forms::claim;
     POST "/showtimes/{showtime}/leave" Owner => line_forms::leave;
     POST "/showtimes/{showtime}/stay" Owner => line_forms::stay;
+    POST "/showtimes/{showtime}/checkout" Owner => paying::step_aside;
+    GET "/turns" Anybody => line::show_turns;
     POST "/showtimes/{showtime}/hold" Owner => hold_forms::hold;
     POST "/holds/{hold}/change" Owner => hold_forms::change;
     GET "/holds/{hold}/change" Owner => hold_forms::back;

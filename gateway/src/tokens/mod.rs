@@ -14,12 +14,13 @@
 //! Tokens only open the gateway's routes. Whether a buyer is admitted is decided by the state machine.
 //!
 //! `caller`: who asks, and what they may do. `claims`: what stands in a token. `ring`: the keys. `verify`: checks a token.
-//! `issuer`: loads the keys, and makes tokens.
+//! `issuer`: loads the keys, and makes tokens. `place_codes`: short links to a place in a queue.
 
 mod caller;
 mod claims;
 mod codes;
 mod issuer;
+mod place_codes;
 mod ring;
 mod short_links;
 mod verify;

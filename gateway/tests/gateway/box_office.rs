@@ -183,7 +183,7 @@ async fn the_box_office_gives_a_seat_back_changes_the_address_and_makes_a_link()
     office.open(&path).await;
 
     office.submit(&format!("{path}/address"), &[("email", "ann.example.org")]).await;
-    assert!(office.page.status == 422 && office.page.says("There is no @ in this address."), "{}", office.page.html);
+    assert!(office.page.status == 422 && office.page.says("This address is missing an @."), "{}", office.page.html);
     office.submit(&format!("{path}/address"), &[("email", " ann@example.org ")]).await;
     assert!(office.page.says("The order is changed."));
     assert_eq!(find(&world, &own, "q=ann@").await.0, ["ann@example.org"]);

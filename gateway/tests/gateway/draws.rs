@@ -98,7 +98,7 @@ async fn who_comes_too_late_for_the_draw_is_told_so() {
     });
     let (showtime, nobody_there) = (world.showtime(sale.clone()).await, world.showtime(sale).await);
     let is_late = |browser: &Browser<'_>| {
-        let (late, drawn) = ("you stand behind everybody who is drawn", "everybody who is here gets a place by lot");
+        let (late, drawn) = ("you’re behind everyone who is in it", "everyone here gets a random place");
         assert_ne!(browser.page.says(late), browser.page.says(drawn), "{}", browser.page.html);
         browser.page.says(late)
     };

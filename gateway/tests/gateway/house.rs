@@ -76,7 +76,7 @@ async fn a_line_that_waits_for_its_randomness_says_why_it_does_not_open() {
     let path = format!("/organiser/showtimes/{showtime}");
     ann.open(&path).await.expect(200, "console");
     ann.submit(&format!("{path}/line"), &[("order", "open")]).await.expect(409, "console");
-    assert!(ann.page.says("The line waits for the public random number of its draw."), "{}", ann.page.html);
+    assert!(ann.page.says("The queue is waiting for the public random number"), "{}", ann.page.html);
 }
 
 #[tokio::test(start_paused = true)]
@@ -88,13 +88,13 @@ async fn a_line_that_is_opened_before_its_time_is_open_to_buyers() {
     let mut buyer = Browser::new(&world);
     let path = format!("/showtimes/{showtime}");
     buyer.open(&path).await.expect(200, "outside");
-    assert!(buyer.page.says("The sale opens"), "{}", buyer.page.html);
+    assert!(buyer.page.says("Tickets go on sale"), "{}", buyer.page.html);
     let mut ann = signed_in(&world, HOUSE).await;
     let console = format!("/organiser{path}");
     ann.open(&console).await.expect(200, "console");
     ann.submit(&format!("{console}/line"), &[("order", "open")]).await.expect(200, "console");
     buyer.open(&path).await.expect(200, "outside");
-    assert!(!buyer.page.says("The sale opens"), "{}", buyer.page.html);
+    assert!(!buyer.page.says("Tickets go on sale"), "{}", buyer.page.html);
 }
 
 #[tokio::test(start_paused = true)]

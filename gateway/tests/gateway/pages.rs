@@ -255,7 +255,7 @@ async fn what_is_wrong_stands_beside_what_was_typed() {
     }
     // All empty fields are reported at once.
     ann.submit(&order, &[("card", "tok_ok")]).await.expect(422, "checkout");
-    assert!(ann.page.says("Your name is missing") && ann.page.says("Your e-mail is missing"), "{}", ann.page.html);
+    assert!(ann.page.says("Enter your name") && ann.page.says("Enter your email"), "{}", ann.page.html);
     let long = "ü".repeat(101);
     ann.submit(&order, &[("name", &long), ("email", "a@example.org"), ("card", "tok_ok")])
         .await
@@ -529,7 +529,7 @@ async fn nobody_pays_twice_because_the_bank_is_silent() {
     other.cookies = ann.cookies.clone();
     other.cookies.retain(|name, _| !name.contains("unsure"));
     let page = other.send("POST", &format!("{order}/pay"), "key=more&card=tok_bank".to_owned()).await;
-    assert!(page.expect(409, "to_pay").says("This order is being paid already."), "{}", page.html);
+    assert!(page.expect(409, "to_pay").says("is already under way"), "{}", page.html);
     assert_eq!(bank.charged.lock().len(), 1);
 
     // When the provider answers again, the order completes by itself.
@@ -548,7 +548,7 @@ async fn nobody_is_asked_for_a_card_for_nothing() {
     let prices = json!({"Stalls": support::eur(0), "Circle": support::eur(0)});
     let showtime = world.priced_showtime(support::venue(), slow_line(), prices).await;
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
-    assert!(ann.page.says("Get the tickets") && !ann.page.says("type=\"radio\""), "{}", ann.page.html);
+    assert!(ann.page.says("Get my tickets") && !ann.page.says("type=\"radio\""), "{}", ann.page.html);
     ann.submit(&format!("/holds/{hold}/order"), &[("name", "Ann Byrne"), ("email", "ann@example.org")])
         .await
         .expect(200, "paid");

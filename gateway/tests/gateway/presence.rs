@@ -161,14 +161,14 @@ async fn whoever_missed_the_call_joins_again_and_is_next() {
     ann.open(&path).await.expect(200, "outside");
     ann.submit(&format!("{path}/join"), &[]).await.expect(200, "called");
     line.pass(124).await;
-    assert!(ann.open(&path).await.expect(200, "missed").says("Your place is kept"));
+    assert!(ann.open(&path).await.expect(200, "missed").says("We’ve kept your place"));
 
     // Somebody else is inside now, and somebody waits.
     let bob = line.join().await;
     assert_eq!(line.state(&bob).await, "called");
     let cid = line.join().await;
     ann.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting");
-    assert!(ann.page.says("You are next"), "{}", ann.page.html);
+    assert!(ann.page.says("You’re next"), "{}", ann.page.html);
     world
         .call("DELETE", &format!("{}/{}", line.entries, bob.1))
         .token(&bob.0)
@@ -204,7 +204,7 @@ async fn a_line_without_free_seats_stands_still_and_says_so() {
     bob.open(&path).await.expect(200, "outside");
     bob.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting");
     assert_eq!(status().await["waitsForSeats"], false);
-    let full = r#"<p class="notice" data-full>The line stands still"#;
+    let full = r#"<p class="notice" data-full>The queue is standing still"#;
     assert!(!bob.page.says(full));
 
     let hold = world.post(&format!("{path}/holds")).token(&admission).key("1").json(json!({"seats": ["Stalls-A-1"]}));
@@ -219,8 +219,8 @@ async fn a_line_without_free_seats_stands_still_and_says_so() {
     let card = json!({"method": {"type": "card", "token": "tok_ok"}});
     world.post(&pay).token(&ann.0).key("3").json(card).send().await.expect(StatusCode::OK);
     line.pass(4).await;
-    assert!(bob.open(&path).await.expect(200, "returns").says("All seats are sold"), "he keeps his place");
-    assert!(bob.page.says("You are next"));
+    assert!(bob.open(&path).await.expect(200, "returns").says("Sold out"), "he keeps his place");
+    assert!(bob.page.says("You’re next"));
     let mut cid = Browser::new(&world);
     cid.open(&path).await.expect(200, "returns");
     cid.submit(&format!("{path}/join"), &[]).await.expect(200, "returns");

@@ -14,6 +14,8 @@ mod details;
 mod planner;
 #[path = "reports.rs"]
 mod reports;
+#[path = "turns.rs"]
+mod turns;
 
 use vestibule_web::{
     Frame, Language, View,
@@ -140,6 +142,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     }
     details::add_all(&mut samples);
     about::add_all(&mut samples);
+    turns::add_all(&mut samples);
     samples
 }
 
