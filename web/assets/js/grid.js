@@ -13,8 +13,9 @@ export class Grid {
     this.right = max(x);
     this.bottom = max(y);
     const [width, height] = [this.right - this.left, this.bottom - this.top];
-    // About eight seats in each cell, if they are spread evenly.
-    this.cell = Math.max(Math.sqrt((width * height * 8) / (x.length || 1)), Math.max(width, height) / Math.sqrt(CELLS_MAX), 1e-3);
+    // About eight seats in each cell, if they are spread evenly: over an area, or along a single row.
+    const [share, longer] = [8 / (x.length || 1), Math.max(width, height)];
+    this.cell = Math.max(Math.sqrt(width * height * share), longer * share, longer / Math.sqrt(CELLS_MAX), 1e-3);
     this.columns = Math.floor(width / this.cell) + 1;
     this.rows = Math.floor(height / this.cell) + 1;
     this.start = new Uint32Array(this.columns * this.rows + 1);

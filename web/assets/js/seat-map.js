@@ -2,6 +2,7 @@
 //
 //   const map = new SeatMap(element, house, { stage: "Stage" });
 //   map.mine = new Set([seat]);                    seats are numbers, see house.js
+//   map.reveal(seats)                              moves to them
 //   map.onPoint = (seat, x, y, pressed, touch)     seat is -1 if there is no seat
 //   map.refresh(seats)                             their states have changed
 //
@@ -9,17 +10,18 @@
 // a theatre. While the user zooms, the tiles of the last scale are stretched until the new ones are painted, a few in
 // each frame. Colours come from the style sheet, so light and dark mode need no code.
 
-import { SeatPainter, forBuyers } from "./seat-painter.js";
+import { SeatNames } from "./seat-names.js";
+import { SeatPainter, css, forBuyers } from "./seat-painter.js";
 import { TileLayer } from "./tile-layer.js";
 
 /** @typedef {import("./house.js").House} House */
-/** @typedef {import("./house.js").Section} Section */
 /** @typedef {import("./seat-painter.js").Colour} Colour */
 
 const PAINT_FOR = 6; // milliseconds of each frame for painting tiles
 const SETTLED = 90; // milliseconds after zooming until the new scale is painted
 const SEAT_SMALLEST = 0.8, SEAT_LARGEST = 110; // CSS pixels from one seat to the next
-const SECTIONS_FEW = 6; // up to this number of sections, all names fit at any scale
+const SEAT_FITTED = 64; // the most to which a small plan is enlarged to fill the view
+const SEAT_CLEAR = 11; // the least at which seats are shown that somebody is led to
 const ROWS_FROM = 13; // the distance between seats from which rows are labelled, in CSS pixels
 
 export class SeatMap {
@@ -33,15 +35,15 @@ export class SeatMap {
   constructor(element, house, { stage = "", captions = new Map(), head = 60, look = forBuyers, clear = false } = {}) {
     this.element = element;
     this.house = house;
-    this.stage = stage;
-    this.captions = captions;
     this.head = head;
-    this.clear = clear;
     this.canvas = /** @type {HTMLCanvasElement} */ (element.querySelector("canvas"));
-    this.pen = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext("2d", { alpha: false }));
+    this.pen = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext("2d")); // an opaque canvas is black until it is painted
+    this.names = new SeatNames(this, stage, captions, clear);
     this.painter = new SeatPainter(house, look);
     /** @type {Set<number>} */
     this.mine = new Set();
+    /** @type {number[]} */
+    this.framed = []; // seats that the buyer is led to
     /** @type {(seat: number, x: number, y: number, pressed: boolean, touch: boolean) => void} */
     this.onPoint = () => {};
     /**
@@ -60,11 +62,10 @@ export class SeatMap {
     this.overview = this.newLayer(1); // the whole plan: it is drawn behind everything, so nothing is ever blank
     this.layer = this.overview;
     this.before = this.overview; // what was shown before `layer`
+    this.scaleMin = SEAT_SMALLEST / house.grid.pitch;
     this.zoomedAt = -Infinity;
     this.isDue = false;
     this.inks = this.readInks();
-    /** @type {Map<string, number>} */
-    this.widths = new Map(); // of texts, at 100 pixels
     this.listen();
     new ResizeObserver(() => this.resize()).observe(element);
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => {
@@ -79,10 +80,47 @@ export class SeatMap {
   show(name) {
     this.shown = name;
     const { width, height } = this.size;
-    if (!width) return; // shown by the first resize
+    const view = width && height ? this.fitted(name) : null; // without a size it is shown by the first resize
+    if (!view) return;
+    this.view = view;
+    this.onMove();
+    this.draw();
+  }
+
+  /** Brings seats into view, large enough to be told apart: with their section if that is small enough. @param {number[]} seats */
+  reveal(seats) {
+    const { house } = this;
+    if (!this.size.width) this.resize();
+    if (!seats.length || this.seatSize >= SEAT_CLEAR && seats.every((seat) => this.isInView(seat))) return;
+    const section = house.sectionOfRow[house.rowOf(seats[0])];
+    this.show(section.name);
+    if (this.seatSize >= SEAT_CLEAR) return;
+    const near = seats.filter((seat) => seat < house.rowStart[section.endRow] && seat >= house.rowStart[section.firstRow]).slice(0, 100);
+    const middle = (/** @type {Float32Array} */ axis) => near.reduce((sum, seat) => sum + axis[seat], 0) / near.length;
+    this.view = { x: middle(house.x), y: middle(house.y), scale: (SEAT_CLEAR * 2) / house.grid.pitch };
+    // Seats that are far apart have nothing in their middle.
+    if (!near.some((seat) => this.isInView(seat))) [this.view.x, this.view.y] = [house.x[seats[0]], house.y[seats[0]]];
+    // Seats at the edge of the plan are not in the middle: half the view would be empty.
+    const { grid } = house;
+    const [halfWidth, halfHeight] = [this.size.width, this.size.height - this.head].map((side) => Math.max(0, side / 2 / this.view.scale - 4 * grid.pitch));
+    const inside = (/** @type {number} */ at, /** @type {number} */ from, /** @type {number} */ to) => (from < to ? Math.min(to, Math.max(from, at)) : (from + to) / 2);
+    this.view.x = inside(this.view.x, grid.left + halfWidth, grid.right - halfWidth);
+    this.view.y = inside(this.view.y, grid.top + halfHeight, grid.bottom - halfHeight) - this.head / 2 / this.view.scale;
+    this.moved();
+  }
+
+  /** @param {number} seat */
+  isInView(seat) {
+    const [x, y] = this.toScreen(this.house.x[seat], this.house.y[seat]);
+    return x > 8 && x < this.size.width - 8 && y > this.head && y < this.size.height - 8;
+  }
+
+  /** The view that a section fills, or the whole plan; null if there is no such section. @param {string | null} name */
+  fitted(name) {
+    const { width, height } = this.size;
     const { sections, grid: { pitch } } = this.house;
     const boxes = sections.filter((section) => (name === null || section.name === name) && section.left <= section.right);
-    if (!boxes.length) return;
+    if (!boxes.length) return null;
     // Space for the names of rows at the sides, and for the stage or the section's name above.
     const above = name === null || name === sections[0].name ? 4 : 2.5;
     const left = Math.min(...boxes.map((box) => box.left)) - 1.8 * pitch;
@@ -90,11 +128,9 @@ export class SeatMap {
     const top = Math.min(...boxes.map((box) => box.top)) - above * pitch;
     const bottom = Math.max(...boxes.map((box) => box.bottom)) + 1.2 * pitch;
     // The label of the stage does not shrink with the plan.
-    const head = this.head + (above === 4 ? 14 : 0);
-    const scale = this.bounded(Math.min(width / (right - left), (height - head) / (bottom - top)));
-    this.view = { x: (left + right) / 2, y: (top + bottom) / 2 - head / 2 / scale, scale };
-    this.onMove();
-    this.draw();
+    const head = Math.min(height / 2, this.head + (above === 4 ? 30 : 0));
+    const scale = Math.min(SEAT_FITTED / pitch, (width * 0.98) / (right - left), ((height - head) * 0.98) / (bottom - top));
+    return { x: (left + right) / 2, y: (top + bottom) / 2 - head / 2 / scale, scale };
   }
 
   /** Zooms so that the point under (x, y) stays where it is. @param {number} factor */
@@ -125,10 +161,10 @@ export class SeatMap {
     this.draw();
   }
 
-  /** @param {number} scale */
+  /** Seats keep a size that can be seen, but the whole plan always fits. @param {number} scale */
   bounded(scale) {
     const { pitch } = this.house.grid;
-    return Math.min(SEAT_LARGEST / pitch, Math.max(SEAT_SMALLEST / pitch, scale));
+    return Math.min(SEAT_LARGEST / pitch, Math.max(this.scaleMin, scale));
   }
 
   /** The distance between seats on the screen. */
@@ -143,11 +179,12 @@ export class SeatMap {
     this.canvas.width = Math.round(width * ratio);
     this.canvas.height = Math.round(height * ratio);
     if (!width || !height) return;
-    const { left, right, top, bottom } = this.house.grid;
-    this.overview = this.newLayer(this.bounded(Math.min(width / (right - left), height / (bottom - top))) * ratio);
+    const whole = this.fitted(null)?.scale ?? 1;
+    this.scaleMin = Math.min(SEAT_SMALLEST / this.house.grid.pitch, whole);
+    this.overview = this.newLayer(whole * ratio);
     this.before = this.overview;
-    if (this.shown === undefined) this.draw();
-    else this.show(this.shown);
+    if (this.shown !== undefined) this.show(this.shown);
+    this.drawNow(); // a new size has emptied the canvas
   }
 
   // Finding ------------------------------------------------------------------------------------------------------
@@ -300,8 +337,9 @@ export class SeatMap {
     pen.setTransform(size.ratio, 0, 0, size.ratio, 0, 0);
     pen.textAlign = "center";
     pen.textBaseline = "middle";
-    this.drawStage();
-    for (const section of this.house.sections) this.drawSection(section);
+    this.names.draw();
+    if (this.seatSize >= ROWS_FROM) this.names.drawRows();
+    for (const seat of this.framed) this.drawFrame(seat);
     for (const seat of this.mine) this.drawMine(seat);
     if (this.box) this.drawBox(this.box.from, this.box.to);
     if (!isReady || isZooming) this.draw();
@@ -341,38 +379,6 @@ export class SeatMap {
     }
   }
 
-  /** The stage is above the seats: positions in a plan count away from it. */
-  drawStage() {
-    if (!this.stage) return;
-    const { grid, sections } = this.house;
-    const unit = this.seatSize;
-    const [x, y] = this.toScreen((sections[0].left + sections[0].right) / 2, grid.top - 2.3 * grid.pitch);
-    const half = Math.min(10.8 * unit, ((sections[0].right - sections[0].left) / 2) * this.view.scale);
-    this.pen.fillStyle = css(this.inks.ink);
-    this.pen.fillRect(x - half, y, half * 2, Math.max(2, 0.19 * unit));
-    this.write(this.stage, x, y - Math.max(12, 0.77 * unit), Math.max(13, 0.85 * unit));
-  }
-
-  /** @param {Section} section */
-  drawSection(section) {
-    // In a small venue the label of the stage is above the first section.
-    if (this.stage && section === this.house.sections[0] && this.house.sections.length < SECTIONS_FEW) return;
-    const size = Math.max(13, 0.85 * this.seatSize);
-    const [left, front] = this.toScreen(section.left, section.front);
-    // At a small scale, a name is taller than the space between two rows, so it is placed clear of the first row.
-    const top = front - Math.max(1.45 * this.seatSize, 0.5 * this.seatSize + 0.5 * size);
-    const width = (section.right - section.left) * this.view.scale;
-    if (top < -40 || top > this.size.height + 40 || left > this.size.width || left + width < 0) return;
-    const caption = this.captions.get(section.name);
-    // Names that would overlap their neighbours are left out: more of them appear as the user zooms in.
-    const fits = (/** @type {string} */ name) => this.house.sections.length < SECTIONS_FEW || this.widthOf(name, size) < width * 1.1;
-    const name = [caption, section.name].find((name) => name && fits(name) && (name !== caption || this.seatSize > 10));
-    if (!name) return;
-    const [middle, half] = [left + width / 2, this.widthOf(name, size) / 2];
-    if (this.clear && this.seatsIn([middle - half, top - size * 0.4], [middle + half, top + size * 0.4]).length) return;
-    this.write(name, middle, top, size);
-  }
-
   /** A seat of this buyer: highlighted, square, larger, with a frame, so that it is found at a glance at any scale. @param {number} seat */
   drawMine(seat) {
     const { pen, house } = this;
@@ -383,7 +389,17 @@ export class SeatMap {
     pen.lineWidth = Math.max(2, 0.08 * this.seatSize);
     pen.fillRect(x - half, y - half, half * 2, half * 2);
     pen.strokeRect(x - half, y - half, half * 2, half * 2);
-    if (half > 8) this.write(house.label(seat), x, y + 0.5, half, this.inks.onLit);
+    if (half > 8) this.names.write(house.label(seat), x, y + 0.5, half, this.inks.onLit);
+  }
+
+  /** @param {number} seat */
+  drawFrame(seat) {
+    const { pen, house } = this;
+    const [x, y] = this.toScreen(house.x[seat], house.y[seat]);
+    const half = Math.max(5, 0.52 * this.seatSize);
+    pen.strokeStyle = css(this.inks.ink);
+    pen.lineWidth = Math.max(2, 0.08 * this.seatSize);
+    pen.strokeRect(x - half, y - half, half * 2, half * 2);
   }
 
   /** @param {[number, number]} from @param {[number, number]} to */
@@ -391,30 +407,6 @@ export class SeatMap {
     this.pen.strokeStyle = css(this.inks.ink);
     this.pen.lineWidth = 2;
     this.pen.strokeRect(fromX, fromY, toX - fromX, toY - fromY);
-  }
-
-  /** @param {string} text @param {number} x @param {number} y @param {number} size @param {Colour} [colour] */
-  write(text, x, y, size, colour) {
-    const { pen } = this;
-    pen.font = `700 ${size}px ${this.inks.face}`;
-    if (!colour) { // it may overlap seats
-      pen.lineWidth = 4;
-      pen.lineJoin = "round";
-      pen.strokeStyle = css(this.inks.ground);
-      pen.strokeText(text, x, y);
-    }
-    pen.fillStyle = css(colour ?? this.inks.ink);
-    pen.fillText(text, x, y);
-  }
-
-  /** @param {string} text @param {number} size */
-  widthOf(text, size) {
-    let width = this.widths.get(text);
-    if (width === undefined) {
-      this.pen.font = `700 100px ${this.inks.face}`;
-      this.widths.set(text, (width = this.pen.measureText(text).width));
-    }
-    return (width * size) / 100;
   }
 
   /** The colours of the style sheet. They are read back from the browser, so the style sheet can use any notation. */
@@ -435,9 +427,4 @@ export class SeatMap {
     this.painter.setInks(all);
     return all;
   }
-}
-
-/** @param {Colour} colour */
-function css(colour) {
-  return `rgb(${colour.join(", ")})`;
 }

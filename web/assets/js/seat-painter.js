@@ -5,10 +5,11 @@ import { BLOCKED, COMPANION, FREE, HELD, RESTRICTED, SOLD, WHEELCHAIR } from "./
 
 /** @typedef {import("./house.js").House} House */
 /** @typedef {[number, number, number]} Colour red, green and blue, 0 to 255 */
-/** @typedef {{ground: Colour, edge: Colour, categories: Colour[], lit: Colour, face: string}} Inks */
+/** @typedef {{ground: Colour, ink?: Colour, edge: Colour, categories: Colour[], lit: Colour, face: string}} Inks */
 
-/** The shapes of seats; `CUT` removes a stripe, for a restricted view. */
-const DISC = 0, SQUARE = 1, PILLOW = 2, RING = 3, DOT = 4, CROSS = 5, LIT = 6, CUT = 8;
+/** The shapes of seats; `CUT` removes a stripe, for a restricted view. A seat that the visitor's code opens is a diamond. */
+const DISC = 0, SQUARE = 1, PILLOW = 2, RING = 3, DOT = 4, CROSS = 5, LIT = 6, DIAMOND = 7, CUT = 8;
+const DIAMOND_REACH = 1.22; // of its corners, in radii
 
 const FAINT = 0.16; // the opacity of seats whose category is not highlighted
 const PHASES = 4; // small shapes are positioned in quarters of a pixel, otherwise rows look uneven
@@ -34,6 +35,7 @@ export class SeatPainter {
     this.strong = [0];
     /** @type {number[]} */
     this.faint = [0];
+    this.ink = 0;
     this.edge = 0;
     this.faintEdge = 0;
   }
@@ -44,6 +46,7 @@ export class SeatPainter {
     const faint = (/** @type {Colour} */ colour) => /** @type {Colour} */ (colour.map((part, i) => inks.ground[i] + (part - inks.ground[i]) * FAINT));
     this.strong = inks.categories.map(pack);
     this.faint = inks.categories.map((colour) => pack(faint(colour)));
+    this.ink = pack(inks.ink ?? inks.edge);
     this.edge = pack(inks.edge);
     this.faintEdge = pack(faint(inks.edge));
   }
@@ -65,7 +68,7 @@ export class SeatPainter {
     if (this.image?.width !== side) this.image = pen.createImageData(side, side);
     const pixels = new Uint32Array(this.image.data.buffer);
     pixels.fill(pack(this.inks.ground));
-    const around = radius + 2;
+    const around = radius * DIAMOND_REACH + 2;
     const isSmall = radius < 6;
     const hasLabels = radius / ratio > LABEL_FROM;
     /** @type {number[]} */
@@ -74,14 +77,16 @@ export class SeatPainter {
     house.grid.within(part[0], part[1], part[2], part[3], (seat) => {
       const [x, y] = [house.x[seat] * scale - left, house.y[seat] * scale - top];
       if (x < -around || y < -around || x > side + around || y > side + around) return;
-      const shape = this.look(house.state[seat], house.flags[seat]);
+      const usual = this.look(house.state[seat], house.flags[seat]);
+      const shape = (usual & 7) === DISC && house.opened.has(seat) ? DIAMOND : usual;
       const category = house.category[seat];
       const isFaint = this.only !== null && !this.only.has(category);
       const colours = isFaint ? this.faint : this.strong;
-      const colour = (shape & 7) < RING ? colours[category % colours.length] : isFaint ? this.faintEdge : this.edge;
+      const plain = isFaint ? this.faintEdge : shape === DIAMOND ? this.ink : this.edge;
+      const colour = (shape & 7) < RING ? colours[category % colours.length] : plain;
       if (shape === LIT) this.stamp(pixels, side, DISC, x, y, this.edge, isSmall); // its frame
       this.stamp(pixels, side, shape, x, y, shape === LIT ? pack(this.inks.lit) : colour, isSmall);
-      if (hasLabels && !isFaint && (shape === DISC || shape === PILLOW)) labelled.push(seat);
+      if (hasLabels && !isFaint && (shape === DISC || shape === PILLOW || shape === DIAMOND)) labelled.push(seat);
     });
     pen.putImageData(this.image, 0, 0);
     if (labelled.length) this.writeLabels(pen, labelled, left, top, scale);
@@ -154,7 +159,7 @@ export function forBuyers(state, flags) {
  * @returns {Stamp}
  */
 function cut(shape, radius, shiftX, shiftY) {
-  const reach = Math.ceil(radius + 1);
+  const reach = Math.ceil(radius * (shape === DIAMOND ? DIAMOND_REACH : 1) + 1);
   const side = reach * 2 + 1;
   const alpha = new Uint8Array(side * side);
   const inside = (/** @type {number} */ depth) => Math.min(1, Math.max(0, depth + 0.5));
@@ -171,6 +176,7 @@ function cut(shape, radius, shiftX, shiftY) {
           cover = inside(corner - Math.hypot(Math.max(0, awayX - radius + corner), Math.max(0, awayY - radius + corner)));
           break;
         }
+        case DIAMOND: cover = inside((radius * DIAMOND_REACH - awayX - awayY) * Math.SQRT1_2); break;
         case LIT: cover = inside(radius * 0.72 - away); break;
         case RING: cover = inside(Math.max(1, radius * 0.28) / 2 - Math.abs(away - radius * 0.7)); break;
         case DOT: cover = inside(Math.max(0.5, radius * 0.28) - away); break;
@@ -211,4 +217,9 @@ function mix(under, over, cover) {
     return (below + (((over >> shift) & 255) - below) * part) << shift;
   };
   return (0xff000000 | blend(16) | blend(8) | blend(0)) >>> 0;
+}
+
+/** @param {Colour} colour */
+export function css(colour) {
+  return `rgb(${colour.join(", ")})`;
 }

@@ -24,3 +24,18 @@ export function stadium(seats) {
   house.state.fill(0);
   return house;
 }
+
+/**
+ * Sections of one row each, side by side.
+ * @param {string[]} names
+ * @param {number} seats in each
+ */
+export function oneRow(names, seats) {
+  const all = Array.from({ length: names.length * seats }, (_, seat) => seat);
+  const none = all.map(() => 0);
+  const sections = names.map((name) => ({ name, rows: ["A"], seats: [seats] }));
+  const number = all.map((seat) => (seat % seats) + 1);
+  const house = new House({ version: 1, categories: ["Best"], sections, x: all.map((seat) => seat * 52), y: none, category: none, flags: none, number, numbers: new Map() });
+  house.state.fill(0);
+  return house;
+}

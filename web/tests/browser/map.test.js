@@ -1,6 +1,6 @@
 import { SeatMap } from "../../assets/js/seat-map.js";
 import { equal, test, until } from "./harness.js";
-import { stadium } from "./houses.js";
+import { oneRow, stadium } from "./houses.js";
 
 const stage = /** @type {HTMLElement} */ (document.getElementById("stage"));
 stage.innerHTML = '<div id="map"><canvas></canvas></div>';
@@ -88,4 +88,43 @@ await test("a box that is dragged picks the seats in it, where that is wanted", 
   const before = { ...map.view };
   drag([100, 100], [130, 100]);
   equal(map.view.x < before.x, true, "without it the house moves");
+});
+
+/** Another map, as small as on a phone. @param {import("../../assets/js/house.js").House} house */
+function phoneMap(house) {
+  const element = document.createElement("div");
+  element.style.cssText = "width: 320px; height: 300px";
+  element.innerHTML = '<canvas style="position: absolute"></canvas>';
+  stage.append(element);
+  return new SeatMap(element, house, { stage: "Stage" });
+}
+
+await test("a map is not black before it is painted, and a single row has seats of a good size", () => {
+  const map = phoneMap(oneRow(["Hall"], 10));
+  equal(map.pen.getImageData(0, 0, 1, 1).data[3], 0, "it is transparent");
+  map.resize();
+  equal([map.house.grid.pitch, map.seatSize > 20], [52, true]);
+});
+
+await test("the overview of a stadium has all seats, and the stage in the middle above them", () => {
+  const map = phoneMap(stadium(60_000));
+  map.resize();
+  equal(map.seatsIn([0, map.head], [320, 300]).length, 60_000);
+  const [{ text, left, right, bottom }] = map.names.written;
+  equal([text, Math.round((left + right) / 2), bottom < map.toScreen(0, 0)[1]], ["Stage", 160, true]);
+});
+
+await test("seats that somebody gets are brought into view, and their rows are named", () => {
+  const map = phoneMap(stadium(60_000));
+  map.reveal([31_420, 31_421]);
+  map.drawNow();
+  equal([map.isInView(31_420), map.isInView(31_421), map.seatSize >= 11], [true, true, true]);
+  equal(map.names.written.some(({ text }) => text === map.house.name(31_420).row), true);
+});
+
+await test("names of sections neither overlap nor leave the map", () => {
+  const map = phoneMap(oneRow(["Hall", "Parkett links hinten", "Rang Mitte vorne links", "Rang rechts hinten aussen"], 6));
+  map.resize();
+  const names = map.names.written.slice(1);
+  equal(names.length > 0 && names.every(({ left, right }, at) => left >= (names[at - 1]?.right ?? 0) && right <= 320), true, JSON.stringify(names));
 });

@@ -1,0 +1,144 @@
+// The words on a map: the stage, the names of sections, and those of rows whose ends are out of view. They keep their
+// size while the plan shrinks, so each is written only where it has room.
+
+import { css } from "./seat-painter.js";
+
+/** @typedef {import("./house.js").Section} Section */
+/** @typedef {import("./seat-map.js").SeatMap} SeatMap */
+/** @typedef {import("./tile-layer.js").Box} Box */
+
+const SECTIONS_FEW = 6; // below this number of sections, a name may be wider than its section
+const SIZE_MIN = 13, SIZE_MAX = 28; // of letters, in CSS pixels
+const SEAT_AFAR = 5; // CSS pixels between seats below which sections are only blocks
+const EDGE = 4; // CSS pixels that stay free around a word
+
+export class SeatNames {
+  /**
+   * @param {SeatMap} map
+   * @param {string} stage the word for it; empty for none
+   * @param {Map<string, string>} captions what stands over a section instead of its name, if there is room
+   * @param {boolean} clear whether names that would lie over seats are left out
+   */
+  constructor(map, stage, captions, clear) {
+    this.map = map;
+    this.stage = stage;
+    this.captions = captions;
+    this.clear = clear;
+    /** @type {Map<string, number>} */
+    this.widths = new Map(); // of texts, at 100 pixels
+    /** @type {(Box & {text: string})[]} */
+    this.written = []; // in the last frame, in CSS pixels
+  }
+
+  get size() {
+    return Math.min(SIZE_MAX, Math.max(SIZE_MIN, 0.85 * this.map.seatSize));
+  }
+
+  /** The stage and the sections. */
+  draw() {
+    this.written = [];
+    if (this.stage) this.drawStage();
+    for (const section of this.map.house.sections) this.drawSection(section);
+  }
+
+  /** The stage is above the seats, in the middle: positions in a plan count away from it. */
+  drawStage() {
+    const { map, size } = this;
+    const { grid, sections } = map.house;
+    const isSmall = sections.length < SECTIONS_FEW;
+    const { left, right } = isSmall && sections[0].top <= grid.top + grid.pitch ? sections[0] : grid;
+    const [x, front] = map.toScreen((left + right) / 2, grid.top);
+    // In a large venue the names of the first sections stand between stage and seats.
+    const y = front - (isSmall ? Math.max(8, 1.8 * map.seatSize) : Math.max(size + 8, 2.6 * map.seatSize));
+    const width = (right - left) * map.view.scale;
+    const half = Math.max(this.widthOf(this.stage, size) * 0.7, isSmall ? Math.min(10.8 * map.seatSize, width / 2) : width / 8);
+    map.pen.fillStyle = css(map.inks.ink);
+    map.pen.fillRect(x - half, y, half * 2, Math.min(6, Math.max(2, 0.19 * map.seatSize)));
+    this.place(this.stage, x, y - size * 0.8, size);
+  }
+
+  /** @param {Section} section */
+  drawSection(section) {
+    const { map, size } = this;
+    const { sections } = map.house;
+    const isSmall = sections.length < SECTIONS_FEW;
+    // In a small venue the label of the stage is above the first section.
+    if (this.stage && section === sections[0] && isSmall) return;
+    const [left, front] = map.toScreen(section.left, section.front);
+    // At a small scale, a name is taller than the space between two rows, so it is placed clear of the first row.
+    const above = front - Math.max(1.45 * map.seatSize, 0.5 * map.seatSize + 0.5 * size);
+    // Over a section of a large venue there is only the next one, so from afar its name lies on it.
+    const isOnIt = !isSmall && !this.clear && map.seatSize < SEAT_AFAR;
+    const y = isOnIt ? map.toScreen(0, (section.top + section.bottom) / 2)[1] : above;
+    const width = (section.right - section.left) * map.view.scale;
+    if (y < size / 2 || y > map.size.height - size / 2 || left > map.size.width || left + width < 0) return;
+    // More names appear as the user zooms in.
+    for (const name of [map.seatSize > 10 && this.captions.get(section.name), section.name]) {
+      const half = name ? this.widthOf(name, size) / 2 + EDGE : 0;
+      if (!name || half * 2 > (isSmall ? map.size.width : Math.min(map.size.width, width * 1.4 + 2 * EDGE))) continue;
+      const x = Math.min(map.size.width - half, Math.max(half, left + width / 2));
+      if (x < left - half || x > left + width + half || !isSmall && Math.abs(x - left - width / 2) > width / 2) continue;
+      if (this.clear && map.seatsIn([x - half, y - size * 0.4], [x + half, y + size * 0.4]).length) continue;
+      if (this.place(name, x, y, size)) return;
+    }
+  }
+
+  /** Rows have their names at their ends. Those with both ends out of view get it at the left edge. */
+  drawRows() {
+    const { map } = this;
+    const { house, pen, size: { width, height } } = map;
+    /** @type {Map<number, [number, number]>} */
+    const leftmost = new Map();
+    for (const seat of map.seatsIn([0, map.head], [width, height])) {
+      const [row, at] = [house.rowOf(seat), map.toScreen(house.x[seat], house.y[seat])];
+      if (at[0] < (leftmost.get(row)?.[0] ?? Infinity)) leftmost.set(row, at);
+    }
+    const isNamed = (/** @type {number} */ end) => {
+      const [x, y] = map.toScreen(house.x[end], house.y[end]);
+      return x > 0 && x < width - map.seatSize && y > 0 && y < height;
+    };
+    for (const [row, [x, y]] of leftmost) {
+      const name = house.rows[row];
+      if (!name || x > 3 * map.seatSize || isNamed(house.rowStart[row]) || isNamed(house.rowStart[row + 1] - 1)) continue;
+      const [wide, high] = [Math.max(20, this.widthOf(name, SIZE_MIN) + 2 * EDGE), Math.max(SIZE_MIN + EDGE, map.seatSize)];
+      pen.fillStyle = css(map.inks.ground);
+      pen.fillRect(0, y - high / 2, wide, high);
+      this.place(name, wide / 2, y, SIZE_MIN);
+    }
+  }
+
+  /** Writes a word unless it would touch another. Returns whether it did. @param {string} text @param {number} x @param {number} y @param {number} size */
+  place(text, x, y, size) {
+    const half = (this.widthOf(text, size) + EDGE) / 2;
+    const box = { text, left: x - half, right: x + half, top: y - size / 2, bottom: y + size / 2 };
+    if (this.written.some((other) => other.left < box.right && box.left < other.right && other.top < box.bottom && box.top < other.bottom)) return false;
+    this.written.push(box);
+    this.write(text, x, y, size);
+    return true;
+  }
+
+  /** @param {string} text @param {number} x @param {number} y @param {number} size @param {import("./seat-painter.js").Colour} [colour] */
+  write(text, x, y, size, colour) {
+    const { pen, inks } = this.map;
+    pen.font = `700 ${size}px ${inks.face}`;
+    if (!colour) { // it may overlap seats
+      pen.lineWidth = 4;
+      pen.lineJoin = "round";
+      pen.strokeStyle = css(inks.ground);
+      pen.strokeText(text, x, y);
+    }
+    pen.fillStyle = css(colour ?? inks.ink);
+    pen.fillText(text, x, y);
+  }
+
+  /** @param {string} text @param {number} size */
+  widthOf(text, size) {
+    const { pen, inks } = this.map;
+    let width = this.widths.get(text);
+    if (width === undefined) {
+      pen.font = `700 100px ${inks.face}`;
+      this.widths.set(text, (width = pen.measureText(text).width));
+    }
+    return (width * size) / 100;
+  }
+}
