@@ -1,4 +1,14 @@
 //! Holds: seats kept for a buyer for a while.
+//!
+//! `basket`: the one hold that pages fill. `offers`: what is proposed if wishes are not simply met. `search`: chooses
+//! seats for both.
+
+mod basket;
+mod offers;
+mod search;
+
+pub(crate) use basket::{Found, Shopper, best_of};
+pub(crate) use offers::{Reason, Wishes};
 
 use super::channels::Channel;
 use super::done::{Conclude, Done};
@@ -107,43 +117,6 @@ impl Desk {
             self.mirror.hold_made(done.value.hold, user, &showtime);
         }
         Ok(done.map(|hold| HeldHere { hold, showtime }))
-    }
-
-    /// Adds seats to the hold that the caller has not ordered yet, or makes one: all tabs of a browser have one basket. Gives
-    /// the log index of the change.
-    pub(crate) async fn put_in_basket(
-        &self,
-        caller: Caller,
-        id: ShowtimeId,
-        wanted: SeatRequest,
-        channel: Option<Channel>,
-        key: &IdempotencyKey,
-    ) -> Result<u64, Fault> {
-        let showtime = self.mirror.showtime(id).await?;
-        let query = ShardQuery::Buyer { showtime: id, user: caller.user };
-        let (answer, position) = self.cluster.ask_shard(id.group(), &query, Consistency::Linearizable).await?;
-        let newest = if let ShardAnswer::Buyer(Some(buyer)) = answer { buyer.holds.last().copied() } else { None };
-        let basket = match newest {
-            Some(hold) => self.see_hold(caller, hold).await.ok().filter(|here| here.hold.order.is_none()),
-            None => None,
-        };
-        if let Some(HeldHere { hold, .. }) = basket {
-            let mut more = wanted.clone();
-            if let SeatRequest::Seats { labels, .. } = &mut more {
-                labels.retain(|label| {
-                    showtime.layout.index.seat_id(label).is_none_or(|seat| !hold.places.seats.contains(&seat))
-                });
-                if labels.is_empty() {
-                    return Ok(position.index);
-                }
-            }
-            match self.change_hold(caller, hold.hold, Some(more), None, key).await {
-                // This very request has made the hold.
-                Err(Fault::Refused { refusal: Refusal::RequestIdReused, .. }) => {}
-                changed => return changed.map(|done| done.index),
-            }
-        }
-        self.hold_seats(caller, id, wanted, channel, key).await.map(|done| done.index)
     }
 
     /// The seats that a buyer wants, unless they are reserved for others.

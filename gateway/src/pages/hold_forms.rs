@@ -1,16 +1,19 @@
 //! The forms that make and change a hold.
+//!
+//! The search, the wheelchair switch, an offer and the list are one form. Its buttons say in `do` what is meant.
 
 use super::form::Form;
 use super::scene::{path_of, pay_path_of};
+use super::seats::wishes::{self, Asked};
 use super::showtime::{Refused, again};
 use super::visit::{Confirmation, Visit, patiently};
-use crate::desk::{Desk, Done, HeldHere, SeatRequest};
+use crate::desk::{Desk, Found, HeldHere, SeatRequest, Shopper, best_of};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_api::Code;
-use vestibule_engine::{BestSeats, HoldId, ShowtimeId};
+use vestibule_engine::{HoldId, ShowtimeId};
 
 /// `POST /showtimes/{id}/hold`
 pub(super) async fn hold(
@@ -20,33 +23,54 @@ pub(super) async fn hold(
     form: Form,
 ) -> Result<Response, Problem> {
     let caller = visit.sender(&form).await?;
-    let desk = visit.desk.clone();
-    let channel = desk.channel_kept(id, visit.code_for(id)).await?;
-    let held = match wanted(&form, "seats") {
-        Ok(wanted) => patiently(|| desk.put_in_basket(caller, id, wanted.clone(), channel.clone(), &form.key)).await,
-        Err(problem) => Err(problem),
-    };
-    match held {
-        Ok(index) => visit.go_on(&path_of(id), Some((id.group(), index)), None),
-        Err(problem) => again(id, visit, &query, Refused { problem, form: &form }).await,
-    }
+    choose(id, caller, visit, &query, &form).await
 }
 
-/// `POST /holds/{hold}/change`: adds seats or places to a hold, or removes some.
+/// `POST /holds/{hold}/change`: adds seats or places to a hold, swaps or removes some.
 pub(super) async fn change(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Result<Response, Problem> {
     let (desk, caller) = (visit.desk.clone(), visit.known()?);
     let showtime = visit.showtime_of(id).await?;
-    let changed = match (unwanted(&form), wanted(&form, "add")) {
-        (Some(back), _) => give_back(&desk, caller, id, back, &form).await,
-        (None, Ok(more)) => {
-            patiently(|| desk.change_hold(caller, id, Some(more.clone()), None, &form.key)).await.map(seen)
+    let Some(back) = unwanted(&form) else { return choose(showtime, caller, visit, &Query::default(), &form).await };
+    match give_back(&desk, caller, id, back, &form).await {
+        Ok((index, confirmation)) => {
+            visit.go_on(&wishes::path_after(showtime, &form, None), Some((id.group(), index)), confirmation)
         }
-        (None, Err(problem)) => Err(problem),
-    };
-    match changed {
-        Ok((index, confirmation)) => visit.go_on(&path_of(showtime), Some((id.group(), index)), confirmation),
         Err(problem) => again(showtime, visit, &Query::default(), Refused { problem, form: &form }).await,
     }
+}
+
+/// Puts into the basket what a form asks for, or leads to an offer.
+async fn choose(id: ShowtimeId, caller: Caller, visit: Visit, query: &Query, form: &Form) -> Result<Response, Problem> {
+    let desk = visit.desk.clone();
+    let channel = desk.channel_kept(id, visit.code_for(id)).await?;
+    let shopper = Shopper { caller, showtime: id, channel: channel.as_ref(), key: &form.key };
+    match patiently(|| fill_basket(&desk, shopper, form)).await {
+        Ok(Found::Held(index)) => visit.go_on(&wishes::path_after(id, form, None), Some((id.group(), index)), None),
+        Ok(Found::ToOffer) => {
+            let asked = if form.text("do") == "beside" { Asked::OneMore } else { Asked::Wishes };
+            visit.go_on(&wishes::path_after(id, form, Some(asked)), None, None)
+        }
+        Err(problem) => again(id, visit, query, Refused { problem, form }).await,
+    }
+}
+
+async fn fill_basket(desk: &Desk, shopper: Shopper<'_>, form: &Form) -> Result<Found, Problem> {
+    let nothing = || Problem::new(Code::NothingChosen, "no seats were chosen").with("field", "quantity");
+    let wished = || Some(wishes::of_form(form)).filter(|wishes| wishes.quantity > 0).ok_or_else(nothing);
+    let named = |labels: Vec<String>| if labels.is_empty() { Err(nothing()) } else { Ok(labels) };
+    let accessible = !form.text("accessible").is_empty();
+    let ticked = [form.all("seats"), form.all("add")].concat();
+    let wanted = match form.text("do") {
+        "find" => return Ok(desk.find_seats(shopper, &wished()?).await?),
+        "beside" => return Ok(desk.add_beside(shopper, form.parsed("held").ok_or_else(nothing)?).await?),
+        "swap" => return Ok(Found::Held(desk.swap_seats(shopper, &named(form.all("offered"))?, accessible).await?)),
+        "accept" => SeatRequest::Seats { labels: named(form.all("offered"))?, accessible },
+        action if action == "keep" || !ticked.is_empty() => SeatRequest::Seats { labels: named(ticked)?, accessible },
+        _ if form.text("area").is_empty() => SeatRequest::Best(best_of(&wished()?)),
+        _ => SeatRequest::Area { area: form.text("area").to_owned(), quantity: wished()?.quantity },
+    };
+    let Shopper { caller, showtime, channel, key } = shopper;
+    Ok(Found::Held(desk.put_in_basket(caller, showtime, wanted, channel.cloned(), key).await?))
 }
 
 /// What a form removes: the seats that it names, or one place of an area.
@@ -89,33 +113,7 @@ async fn give_back(
         let released = patiently(|| desk.release_hold(caller, id, &form.key)).await;
         return released.map(|done| (done.index, Some(Confirmation::Released)));
     }
-    patiently(|| desk.change_hold(caller, id, None, Some(back.clone()), &form.key)).await.map(seen)
-}
-
-fn seen(done: Done<HeldHere>) -> (u64, Option<Confirmation>) {
-    (done.index, None)
-}
-
-/// What a form asks for: named seats, places of an area, or the best seats.
-fn wanted(form: &Form, field: &str) -> Result<SeatRequest, Problem> {
-    let labels = form.all(field);
-    if !labels.is_empty() {
-        return Ok(SeatRequest::Seats { labels, accessible: !form.text("accessible").is_empty() });
-    }
-    let wrong = || Problem::new(Code::NothingChosen, "no seats were chosen").with("field", "quantity");
-    let quantity = form.parsed("quantity").filter(|quantity| *quantity > 0).ok_or_else(wrong)?;
-    let text = |name| Some(form.text(name)).filter(|text| !text.is_empty()).map(str::to_owned);
-    if let Some(area) = text("area") {
-        return Ok(SeatRequest::Area { area, quantity });
-    }
-    Ok(SeatRequest::Best(BestSeats {
-        quantity,
-        category: text("category"),
-        section: text("section"),
-        accessible: text("accessible").is_some(),
-        companion: false,
-        together: true,
-    }))
+    patiently(|| desk.change_hold(caller, id, None, Some(back.clone()), &form.key)).await.map(|done| (done.index, None))
 }
 
 /// `POST /holds/{hold}/extend`
@@ -137,7 +135,10 @@ pub(super) async fn release(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Res
     let (desk, caller) = (visit.desk.clone(), visit.known()?);
     let showtime = visit.showtime_of(id).await?;
     match patiently(|| desk.release_hold(caller, id, &form.key)).await {
-        Ok(done) => visit.go_on(&path_of(showtime), Some((id.group(), done.index)), Some(Confirmation::Released)),
+        Ok(done) => {
+            let path = wishes::path_after(showtime, &form, None);
+            visit.go_on(&path, Some((id.group(), done.index)), Some(Confirmation::Released))
+        }
         Err(problem) => again(showtime, visit, &Query::default(), Refused { problem, form: &form }).await,
     }
 }

@@ -1,19 +1,23 @@
 //! The page on which seats are chosen.
 
+mod details;
+pub(super) mod wishes;
+
+pub(super) use details::details;
+
 use super::form::Form;
 use super::scene::{Scene, pay_path_of};
 use super::values::{items, money, price_groups, secs_until};
 use crate::desk::Desk;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
+use crate::mirror::Showtime;
 use vestibule_api::Code;
 use vestibule_engine::{
-    HoldView, SEAT_GAP_AFTER, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatId, SeatState as State, SeatsView, Section,
+    HoldView, Places, SEAT_GAP_AFTER, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatId, SeatState as State, SeatsView,
+    Section,
 };
-use vestibule_web::views::{self, Area, BestForm, Hold, OpenSection, Row, Seat, SeatState, Seats, SectionLink};
-
-/// The number of seats that the form suggests.
-const QUANTITY: u32 = 2;
+use vestibule_web::views::{self, Area, Hold, HoldItem, OpenSection, Row, Seat, SeatState, Seats, SectionLink};
 
 /// The page for choosing seats.
 pub(super) async fn view(
@@ -36,14 +40,18 @@ pub(super) async fn view(
 
     let mut sections = Vec::with_capacity(layout.map.sections.len());
     let mut first = 0;
-    let wanted = query.text("section");
+    // Without a request the list shows the visitor's seats, or else those that the code opens.
+    let of_interest = held.and_then(|hold| hold.places.seats.first()).or(scene.opened.first());
+    let of_interest =
+        of_interest.and_then(|&seat| layout.shown.sections.get(layout.index.row_of(seat)?.section as usize));
+    let wanted = query.text("section").or(of_interest.map(|section| section.name.as_str()));
     let mut open: Option<(&Section, usize, bool)> = None;
     for section in &layout.shown.sections {
         let count = section.rows.iter().map(|row| row.seats.len()).sum::<usize>();
         let states = seats.states.get(first..first + count).unwrap_or_default();
         let free = states.iter().filter(|&&state| state == State::Available as u8).count();
         sections.push(SectionLink { name: section.name.clone(), free: u32::try_from(free).unwrap_or(u32::MAX) });
-        // The requested section, or else the first one with free seats.
+        // That section, or else the first one with free seats.
         let is_better = match wanted {
             Some(name) => section.name == name,
             None => free > 0,
@@ -74,6 +82,7 @@ pub(super) async fn view(
     let ticket = scene.standing.ticket.as_ref();
     let in_hold = held.map_or(0, |hold| crate::desk::quantity(&hold.places));
     let of_buyer = status.sale.seats_per_buyer_max.saturating_sub(scene.standing.taken) + in_hold;
+    let max_seats = status.sale.seats_per_hold_max.min(of_buyer);
     Ok(Seats {
         show: scene.show.clone(),
         venue: scene.showtime.info.venue.to_string(),
@@ -88,10 +97,10 @@ pub(super) async fn view(
         },
         opened: scene.opened.iter().map(|seat| seat.0).collect(),
         asks_need: desk.asks_need(&scene.showtime).await?,
-        best: best_form(refused),
+        best: wishes::shown(scene, query, refused, max_seats),
         hold: held.map(|hold| hold_view(scene, hold)),
         pay_href: pay_path_of(scene.showtime.id()),
-        max_seats: status.sale.seats_per_hold_max.min(of_buyer),
+        max_seats,
         session_left: ticket.and_then(|ticket| ticket.session_expires_at).map(|at| secs_until(at, scene.now)),
     })
 }
@@ -121,25 +130,28 @@ fn row_seat(
     })
 }
 
-/// The form with the values that were sent, if it was refused.
-fn best_form(refused: Option<&Form>) -> BestForm {
-    let text = |name| refused.map(|form| form.text(name).to_owned()).unwrap_or_default();
-    BestForm {
-        quantity: refused.and_then(|form| form.parsed("quantity")).unwrap_or(QUANTITY),
-        section: text("section"),
-        category: text("category"),
-        accessible: !text("accessible").is_empty(),
-    }
-}
-
 /// The visitor's hold.
 pub(super) fn hold_view(scene: &Scene, hold: &HoldView) -> Hold {
     Hold {
         hold: hold.hold.to_string(),
-        items: items(&hold.places, &scene.showtime),
+        items: items_in_order(&hold.places, &scene.showtime),
         total: money(hold.total),
         left: secs_until(hold.expires_at, scene.now),
         // Whether it can be extended is only known when the buyer asks for it.
         extend_seconds: Some(scene.status.view.sale.hold_ttl.0 / 1_000),
     }
+}
+
+/// Seats and places with their prices: wheelchair spaces, companion seats, then row by row. The seats of a row are in
+/// the order of their numbers, wherever they stand.
+pub(super) fn items_in_order(places: &Places, showtime: &Showtime) -> Vec<HoldItem> {
+    let layout = &showtime.layout;
+    let mut places = places.clone();
+    places.seats.sort_by_cached_key(|&seat| {
+        let label = layout.index.label(seat).unwrap_or_default();
+        // Labels of a row differ only in their numbers, and of two numbers the shorter is the lower.
+        let kind = details::kind_of(layout, seat);
+        (kind.is_none(), kind, layout.index.row_of(seat).map(|row| row.first), label.len(), label)
+    });
+    items(&places, showtime)
 }

@@ -1,0 +1,117 @@
+//! What the page of the seats shows besides its view: special seats, limits, and an offer.
+
+use super::items_in_order;
+use super::wishes::{self, Asked};
+use crate::desk::{Desk, Reason, Wishes, quantity};
+use crate::http::extract::Query;
+use crate::http::problem::Problem;
+use crate::mirror::Layout;
+use crate::pages::scene::Scene;
+use crate::pages::values::money;
+use std::collections::BTreeMap;
+use vestibule_engine::{Money, Places, SEAT_COMPANION, SEAT_WHEELCHAIR, SeatId};
+use vestibule_web::View;
+use vestibule_web::views::{OfferReason, SeatDetails, SeatKind, SeatOffer, Seats};
+
+/// The details of a showtime's page. The checkout has only the kinds of its seats.
+pub(in crate::pages) async fn details(
+    desk: &Desk,
+    scene: &Scene,
+    view: &View,
+    query: &Query,
+) -> Result<SeatDetails, Problem> {
+    let (layout, sale) = (&scene.showtime.layout, &scene.status.view.sale);
+    let mut details = SeatDetails::default();
+    let held = scene.held();
+    details.kinds = kinds(layout, held.iter().flat_map(|hold| hold.places.seats.iter().copied()));
+    let View::Seats(view) = view else { return Ok(details) };
+
+    let is_listed = |seat: &SeatId| {
+        let section = layout.index.row_of(*seat).and_then(|row| layout.map.sections.get(row.section as usize));
+        section.zip(view.open.as_ref()).is_some_and(|(section, open)| section.name == open.name)
+    };
+    details.kinds.extend(kinds(layout, layout.accessible.iter().copied().filter(is_listed)));
+    for seat in scene.opened.iter().copied().filter(is_listed) {
+        details.by_code.extend(layout.index.label(seat).map(|label| (label.to_owned(), true)));
+    }
+    details.has_spaces = !layout.accessible.is_empty();
+    details.hold_seconds = sale.hold_ttl.0 / 1_000;
+    details.person_max = sale.seats_per_buyer_max;
+    details.bought = scene.standing.taken.saturating_sub(held.map_or(0, |hold| quantity(&hold.places)));
+    let best = &view.best;
+    let named = |name: &String| Some(name.clone()).filter(|name| !name.is_empty());
+    details.wishes = wishes::encoded(&Wishes {
+        quantity: best.quantity,
+        section: named(&best.section),
+        category: named(&best.category),
+        wheelchair: best.accessible,
+    });
+    if let Some(asked) = Asked::of(query) {
+        let (offer, seats) = offer(desk, scene, view, asked, query).await?;
+        details.kinds.extend(kinds(layout, seats.into_iter()));
+        details.offer = Some(offer);
+    }
+    Ok(details)
+}
+
+/// The wheelchair spaces and companion seats among these, by their ids.
+fn kinds(layout: &Layout, seats: impl Iterator<Item = SeatId>) -> BTreeMap<String, SeatKind> {
+    seats.filter_map(|seat| Some((layout.index.label(seat)?.to_owned(), kind_of(layout, seat)?))).collect()
+}
+
+pub(super) fn kind_of(layout: &Layout, seat: SeatId) -> Option<SeatKind> {
+    let span = layout.index.row_of(seat)?;
+    let row = layout.map.sections.get(span.section as usize)?.rows.get(span.row as usize)?;
+    match row.seats.get((seat.0 - span.first.0) as usize)?.flags {
+        flags if flags & SEAT_WHEELCHAIR != 0 => Some(SeatKind::Wheelchair),
+        flags if flags & SEAT_COMPANION != 0 => Some(SeatKind::Companion),
+        _ => None,
+    }
+}
+
+/// The offer, and its seats.
+async fn offer(
+    desk: &Desk,
+    scene: &Scene,
+    view: &Seats,
+    asked: Asked,
+    query: &Query,
+) -> Result<(SeatOffer, Vec<SeatId>), Problem> {
+    let (showtime, held) = (&scene.showtime, scene.held());
+    let mine = held.map(|hold| &*hold.places.seats).unwrap_or_default();
+    let count = |seats: &[SeatId]| u32::try_from(seats.len()).unwrap_or(u32::MAX);
+    let in_basket = held.map_or(0, |hold| quantity(&hold.places));
+    let wishes = (asked == Asked::Wishes || mine.is_empty()).then(|| {
+        let wishes = wishes::of_query(query);
+        Wishes { quantity: wishes.quantity.max(1), ..wishes }
+    });
+    let wanted = wishes.as_ref().map_or(count(mine) + 1, |wishes| wishes.quantity);
+    if wanted.saturating_add(in_basket - count(mine)) > view.max_seats {
+        return Ok((SeatOffer::new(OfferReason::Limit, wanted), Vec::new()));
+    }
+    let found = desk.offer_seats(showtime.id(), scene.channel.as_ref(), held, wishes).await?;
+    let reason = match found.reason {
+        Reason::AsWished => OfferReason::AsWished,
+        Reason::NextBest => OfferReason::NextBest,
+        Reason::Split => OfferReason::Split,
+        Reason::Elsewhere => OfferReason::Elsewhere,
+        Reason::BeyondCode => OfferReason::BeyondCode,
+        Reason::MoveTogether => OfferReason::MoveTogether,
+        Reason::Nearest => OfferReason::Nearest,
+        Reason::TooFew => OfferReason::TooFew,
+        Reason::NoSpace => OfferReason::NoSpace,
+        Reason::NoOthers => OfferReason::NoOthers,
+    };
+    let mut offer = SeatOffer::new(reason, wanted);
+    let seats = found.seats;
+    offer.items = items_in_order(&Places { seats: seats.iter().copied().collect(), areas: Vec::new() }, showtime);
+    let price =
+        |&seat: &SeatId| showtime.info.prices.get(usize::from(showtime.layout.index.category(seat)?.0)).copied();
+    let add = |sum: Money, price: Money| Money { amount: sum.amount.saturating_add(price.amount), ..sum };
+    offer.total = seats.iter().filter_map(price).reduce(add).map(money);
+    offer.can_swap = !mine.is_empty() && reason != OfferReason::Nearest;
+    offer.can_add = reason != OfferReason::MoveTogether
+        && seats.iter().all(|seat| !mine.contains(seat))
+        && in_basket.saturating_add(count(&seats)) <= view.max_seats;
+    Ok((offer, seats))
+}
