@@ -5,18 +5,21 @@ import { counted, money, text } from "./texts.js";
 
 /** @typedef {import("./basket.js").Basket} Basket */
 /** @typedef {import("./basket.js").Money} Money */
+/** @typedef {{name: string, kind: string, rank: number}} Described a seat in words; lower ranks are listed first */
+
+const byNumber = new Intl.Collator("en", { numeric: true }).compare;
 
 export class BasketView {
   /**
    * @param {HTMLElement} element
    * @param {Basket} basket
-   * @param {(id: string) => string} nameOf
+   * @param {(id: string) => Described} describe
    * @param {(id: string) => Money | null} priceOf for seats whose price the server has not sent yet
    */
-  constructor(element, basket, nameOf, priceOf) {
+  constructor(element, basket, describe, priceOf) {
     this.element = element;
     this.basket = basket;
-    this.nameOf = nameOf;
+    this.describe = describe;
     this.priceOf = (/** @type {string} */ id) => basket.held.get(id) ?? priceOf(id);
   }
 
@@ -28,6 +31,8 @@ export class BasketView {
     const total = this.total();
     for (const place of all("[data-total]")) place.textContent = total && money(total.amount, total.currency);
     for (const part of all("[data-held]")) part.hidden = !basket.hold;
+    for (const part of all("[data-filled]")) part.hidden = basket.count === 0;
+    for (const part of all("[data-seated]")) part.hidden = (part.dataset.seated === "yes") !== basket.held.size > 0;
     const pay = /** @type {HTMLButtonElement | null} */ (one("button.main", element));
     if (pay) pay.disabled = basket.count === 0;
   }
@@ -35,16 +40,19 @@ export class BasketView {
   showLines() {
     const [lines, template] = [one("#chosen"), one("#chosen-line")];
     if (!lines || !(template instanceof HTMLTemplateElement)) return;
-    const line = (/** @type {string} */ name, /** @type {Money | null} */ price) => {
+    const line = (/** @type {string} */ name, /** @type {Money | null} */ price, kind = "") => {
       const item = /** @type {HTMLElement} */ (/** @type {DocumentFragment} */ (template.content.cloneNode(true)).firstElementChild);
-      /** @type {HTMLElement} */ (one("span", item)).textContent = name;
+      /** @type {HTMLElement} */ (one("span > span", item)).textContent = name;
+      if (kind) /** @type {HTMLElement} */ (one(".seat-kind", item)).textContent = kind;
+      else for (const part of all(".seat-kind, .hush", item)) part.remove();
       /** @type {HTMLElement} */ (one("b", item)).textContent = price && money(price.amount, price.currency);
       return item;
     };
-    const seats = [...this.basket.chosen].map((id) => {
-      const item = line(this.nameOf(id), this.priceOf(id));
+    const chosen = [...this.basket.chosen].map((id) => ({ id, ...this.describe(id) }));
+    const seats = chosen.sort((a, b) => a.rank - b.rank || byNumber(a.id, b.id)).map(({ id, name, kind }) => {
+      const item = line(name, this.priceOf(id), kind);
       item.dataset.seat = id;
-      one("button", item)?.setAttribute("aria-label", text("drop", { seat: this.nameOf(id) }));
+      one("button", item)?.setAttribute("aria-label", text("drop", { seat: name }));
       return item;
     });
     const areas = this.basket.areas.map(({ area, quantity, price }) => {

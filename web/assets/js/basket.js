@@ -9,7 +9,7 @@ import { change, get } from "./api.js";
 
 /**
  * Why a choice could not be held. The names are those of the texts.
- * @typedef {"lost" | "orphan" | "need" | "limit" | "ended" | "paying" | "changed" | "failed"} Trouble
+ * @typedef {"lost" | "orphan" | "need" | "limit" | "ended" | "paying" | "changed" | "offline" | "failed"} Trouble
  */
 
 /** Refusals that mean that the hold has ended. */
@@ -63,9 +63,28 @@ export class Basket {
   /** Another tab has changed the hold. @param {string} hold its id; empty if there is none */
   async follow(hold) {
     await this.settling;
+    const before = this.contents;
     if (hold !== this.hold) this.set(hold, []);
     await this.read();
     this.onChange();
+    if (before !== this.contents && before !== "[]") this.onTrouble("changed", []);
+  }
+
+  /** What is held, as a text to compare. */
+  get contents() {
+    return JSON.stringify([...[...this.held.keys()].sort(), ...this.areas.map(({ area, quantity }) => [area, quantity])]);
+  }
+
+  /** Gives back all seats and places. */
+  async clear() {
+    while (this.settling) await this.settling;
+    const seats = [...this.held.keys()];
+    this.chosen.clear();
+    if (!this.hold) return this.onChange();
+    const answer = change("DELETE", `/holds/${this.hold}`);
+    this.settling = answer.then((answer) => this.take(answer, [], seats)).finally(() => { this.settling = undefined; });
+    await this.settling;
+    await this.settle(); // seats that were chosen meanwhile
   }
 
   /** Sets the hold to what a page shows. @param {string} hold @param {string[]} seats */
@@ -193,7 +212,8 @@ export class Basket {
       if (now?.ok) this.agree(now, [], []);
       const isOther = before.size !== this.held.size || [...before.keys()].some((id) => !this.held.has(id));
       const isLimit = code === "buyer_limit" || code === "too_many_seats";
-      this.onTrouble(isLimit ? "limit" : code === "hold_has_order" ? "paying" : isOther ? "changed" : "failed", []);
+      const other = isOther ? "changed" : answer.status === 0 ? "offline" : "failed";
+      this.onTrouble(isLimit ? "limit" : code === "hold_has_order" ? "paying" : other, []);
     }
   }
 

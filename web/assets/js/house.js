@@ -145,6 +145,14 @@ export class House {
     return state === BLOCKED && this.opened.has(seat) ? FREE : state;
   }
 
+  /** The visitor's code opens these seats too, which are free now. @param {number[]} seats */
+  open(seats) {
+    for (const seat of seats) {
+      this.opened.add(seat);
+      this.state[seat] = this.seen(seat, this.state[seat]);
+    }
+  }
+
   /**
    * Applies a message from the server, in the compact or the full form.
    * @param {any} message

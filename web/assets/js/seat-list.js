@@ -8,7 +8,7 @@ import { text } from "./texts.js";
 /** @typedef {{box: HTMLInputElement, label: HTMLElement, seat: number}} Item a box of the list; `seat` is -1 until the seats are loaded */
 
 export class SeatList {
-  /** @param {(id: string) => void} onChoose called when a box is ticked or cleared */
+  /** @param {(id: string, box: HTMLElement) => void} onChoose called when a box is ticked or cleared */
   constructor(onChoose) {
     /** @type {House | null} */
     this.house = null;
@@ -19,7 +19,7 @@ export class SeatList {
     this.only = -1; // the only category that is shown; -1 for all
     document.addEventListener("change", (event) => {
       const box = event.target;
-      if (box instanceof HTMLInputElement && this.items.some((item) => item.box === box)) onChoose(box.value);
+      if (box instanceof HTMLInputElement && this.items.some((item) => item.box === box)) onChoose(box.value, box);
     });
   }
 
@@ -82,7 +82,7 @@ export class SeatList {
       const { free, together, categories } = this.countRow(row);
       part.hidden = (!free && !part.querySelector("input:checked")) || (this.only >= 0 && !categories.has(this.only));
       const words = one("[data-free]", part);
-      if (words) words.textContent = text("free", { free, together });
+      if (words) words.textContent = text(together > 1 ? "free" : "section-free", { free, together });
     }
     const words = one(":scope > h2 [data-free]", element);
     if (!words) return;

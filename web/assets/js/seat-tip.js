@@ -16,9 +16,11 @@ export class SeatTip {
    * @param {SeatMap} map
    * @param {(seat: number) => string} priceOf in words
    * @param {(seat: number) => void} choose
+   * @param {(seat: number) => HTMLElement | null} questionFor what has to be answered before the seat is chosen
    */
-  constructor(map, priceOf, choose) {
+  constructor(map, priceOf, choose, questionFor) {
     this.map = map;
+    this.questionFor = questionFor;
     this.priceOf = priceOf;
     this.choose = choose;
     this.element = /** @type {HTMLElement} */ (one(".tip", map.element));
@@ -39,13 +41,28 @@ export class SeatTip {
     if (this.element.classList.contains("ask") && !pressed) return;
     if (seat < 0) this.hide();
     else if (touch && map.seatSize < FINGER) map.zoom((FINGER * 1.5) / map.seatSize, x, y);
-    else if (touch || !pressed) this.show(seat, touch && canTake, touch);
-    else if (canTake) this.choose(seat);
+    else if (!pressed) this.show(seat, false, false);
+    else this.press(seat, canTake, touch);
   }
 
-  /** @param {number} seat @param {boolean} canTake whether it can be chosen @param {boolean} stays whether it stays until something else is touched */
-  show(seat, canTake, stays) {
+  /** @param {number} seat @param {boolean} canTake @param {boolean} touch */
+  press(seat, canTake, touch) {
+    const question = canTake ? this.questionFor(seat) : null;
+    if (question || touch) return this.show(seat, canTake && !question, true, question);
+    this.hide();
+    if (canTake) this.choose(seat);
+  }
+
+  /**
+   * @param {number} seat
+   * @param {boolean} canTake whether it has the button that chooses the seat
+   * @param {boolean} stays whether it stays until something else is touched
+   * @param {HTMLElement | null} [question]
+   */
+  show(seat, canTake, stays, question) {
     const { element, map, map: { house } } = this;
+    one(".need", element)?.toggleAttribute("hidden", !question);
+    if (question) element.append(question);
     /** @type {HTMLElement} */ (one("strong", element)).textContent = text("seat", house.name(seat));
     /** @type {HTMLElement} */ (one("span", element)).textContent = this.describe(seat);
     const button = /** @type {HTMLElement} */ (one("button", element));
@@ -60,7 +77,8 @@ export class SeatTip {
     const [x, y] = map.toScreen(house.x[seat], house.y[seat]);
     const left = Math.min(map.size.width - element.offsetWidth - 8, Math.max(8, x - element.offsetWidth / 2));
     const above = y - element.offsetHeight - 22;
-    element.style.transform = `translate(${left}px, ${above > 0 ? above : y + 22}px)`;
+    const below = Math.max(0, Math.min(y + 22, map.size.height - element.offsetHeight));
+    element.style.transform = `translate(${left}px, ${above > 0 ? above : below}px)`;
   }
 
   /** @param {number} seat */
@@ -72,6 +90,7 @@ export class SeatTip {
       isMine || state === FREE ? this.priceOf(seat) : "",
       flags & WHEELCHAIR ? text("is-wheelchair") : "",
       flags & COMPANION ? text("is-companion") : "",
+      state === FREE && house.opened.has(seat) ? text("is-opened") : "",
       flags & RESTRICTED ? text("is-restricted") : "",
     ];
     return words.filter(Boolean).join(", ");

@@ -3,13 +3,15 @@
 import { BasketView } from "./basket-view.js";
 import { Basket } from "./basket.js";
 import { all, one } from "./dom.js";
-import { FREE, HELD, readHouse } from "./house.js";
+import { COMPANION, FREE, HELD, WHEELCHAIR, readHouse } from "./house.js";
 import { SeatFeed } from "./live.js";
 import { keepFor, leaveHold, loseHold, say, tell, untell } from "./page.js";
 import { pauseAfter } from "./pause.js";
 import { placeParts, readPage } from "./renew.js";
+import { SeatForm } from "./seat-form.js";
 import { SeatList } from "./seat-list.js";
 import { SeatMap } from "./seat-map.js";
+import { SeatNeed } from "./seat-need.js";
 import { SeatTip } from "./seat-tip.js";
 import { counted, list as joined, money, text } from "./texts.js";
 
@@ -17,7 +19,7 @@ import { counted, list as joined, money, text } from "./texts.js";
 
 const mapElement = /** @type {HTMLElement} */ (one(".map"));
 const basketElement = /** @type {HTMLElement} */ (one(".basket"));
-const { showtime = "", venue = "", limit = "", opened = "" } = mapElement.dataset;
+const { showtime = "", venue = "", limit = "" } = mapElement.dataset;
 
 /** Prices by category, from the category filters. */
 const prices = new Map(all("[name=price]").flatMap((chip) => {
@@ -29,10 +31,14 @@ const prices = new Map(all("[name=price]").flatMap((chip) => {
 let house = null; // until it is loaded, seats are only known by id
 /** @type {SeatMap | null} */
 let map = null;
+/** @type {SeatTip | null} */
+let tip = null;
 
-const basket = new Basket(showtime, basketElement.dataset.hold ?? "", heldOnPage(document));
-const view = new BasketView(basketElement, basket, nameOf, (id) => priceOf(seatOf(id)));
-const list = new SeatList(choose);
+const basket = new Basket(showtime, basketElement.dataset.hold ?? "", all("[data-seat]", basketElement).map((line) => line.dataset.seat ?? ""));
+const view = new BasketView(basketElement, basket, describe, (id) => priceOf(seatOf(id)));
+const list = new SeatList(tick);
+const form = new SeatForm(showtime, basket);
+const need = new SeatNeed();
 
 /** The number of a seat; -1 if there is none. @param {string} id */
 function seatOf(id) {
@@ -50,9 +56,13 @@ function priceOf(seat) {
   return (house && seat >= 0 && prices.get(house.categories[house.category[seat]])) || null;
 }
 
-/** The held seats on a page. @param {Document} page */
-function heldOnPage(page) {
-  return all(".basket [data-seat]", page).map((line) => line.dataset.seat ?? "");
+/** @param {string} id */
+function describe(id) {
+  const seat = seatOf(id);
+  if (!house || seat < 0) return { name: id, kind: "", rank: 0 };
+  if (house.flags[seat] & WHEELCHAIR) return { name: nameOf(id), kind: text("is-wheelchair"), rank: -2 };
+  if (house.flags[seat] & COMPANION) return { name: nameOf(id), kind: text("is-companion"), rank: -1 };
+  return { name: nameOf(id), kind: "", rank: house.rowOf(seat) };
 }
 
 // The choice ---------------------------------------------------------------------------------------------------------
@@ -61,21 +71,63 @@ function heldOnPage(page) {
 function choose(id) {
   const isTooMany = !basket.chosen.has(id) && basket.count >= Number(limit || Infinity);
   tell(isTooMany ? text("limit") : "");
-  if (isTooMany) show();
-  else basket.toggle(id);
+  if (isTooMany) return show();
+  // The hold may be older than the code. Only the form can then add the code's seats.
+  if (basket.hold && !basket.chosen.has(id) && house?.opened.has(seatOf(id))) return void form.add(id);
+  form.dropOffer();
+  basket.toggle(id);
+}
+
+/** The question that has to be answered before this seat is chosen, if there is one. @param {string} id */
+function questionFor(id) {
+  const isReserved = describe(id).kind !== "" && !basket.chosen.has(id);
+  return isReserved ? need.ask((isNeeded) => {
+    tip?.hide();
+    if (isNeeded) choose(id);
+  }) : null;
+}
+
+/** A box of the list was ticked or cleared. @param {string} id @param {HTMLElement} box */
+function tick(id, box) {
+  const question = questionFor(id);
+  if (!question) return choose(id);
+  show();
+  need.showAfter(box);
 }
 
 /** Shows the choice everywhere. */
 function show() {
   list.show(basket.chosen);
   view.show();
+  one("#one-more")?.toggleAttribute("hidden", basket.held.size === 0 || basket.count >= Number(limit));
   if (!map) return;
   map.mine = new Set([...basket.chosen].map(seatOf).filter((seat) => seat >= 0));
+  map.framed = form.offered.length ? form.offered.map(seatOf) : need.isOn && !basket.count ? freeSpaces() : [];
   map.draw();
 }
 
+/** The wheelchair spaces that are free. */
+function freeSpaces() {
+  /** @type {number[]} */
+  const spaces = [];
+  house?.flags.forEach((flags, seat) => flags & WHEELCHAIR && house?.state[seat] === FREE && spaces.push(seat));
+  return spaces;
+}
+
+/** Moves the map to what is offered, or else to the buyer's seats, or else to those that the code opens. */
+function reveal() {
+  if (!map || !house) return;
+  const opened = [...house.opened].filter((seat) => house?.state[seat] === FREE);
+  const seats = [form.offered.map(seatOf), [...map.mine], opened].find((seats) => seats.length)?.filter((seat) => seat >= 0);
+  if (!seats?.length) return;
+  map.reveal(seats);
+  if (map.shown !== null) pressFloor(house.name(seats[0]).section);
+}
+
 basket.onChange = show;
-basket.needsAccessible = () => Boolean(one("#seats [name=accessible]:checked"));
+form.onOfferDropped = show;
+need.onChange = show;
+basket.needsAccessible = () => need.isOn;
 basket.onKept = keepFor;
 basket.onTurn = (id, isMine) => {
   say(text(isMine ? "yours" : "back", { seat: nameOf(id) }));
@@ -85,6 +137,7 @@ basket.onTurn = (id, isMine) => {
   house.state[seat] = isMine ? HELD : FREE;
   map?.refresh([seat]);
   list.refresh([seat]);
+  if (!isMine && mapElement.dataset.code !== undefined) readOpened();
 };
 basket.onTrouble = (trouble, ids) => {
   // The element still has the id of the previous hold.
@@ -96,12 +149,22 @@ basket.onTrouble = (trouble, ids) => {
 const tabs = new BroadcastChannel(`basket ${showtime}`);
 basket.onAgreed = () => tabs.postMessage(basket.hold);
 tabs.onmessage = ({ data }) => basket.follow(data);
+basket.onAgreed(); // this page may follow a form that has changed it
 // In a sale without a line, a new visitor becomes a guest only by sending a form.
-basket.enter = async () => {
-  const answer = await readPage(`/showtimes/${showtime}/join`, { method: "POST", body: new URLSearchParams({ key: keyOf(document) }) });
-  if (answer) placeKey(answer.page);
-  return answer?.ok ?? false;
-};
+basket.enter = () => form.enter();
+
+let isReadingOpened = false;
+
+/** A seat that was given back may belong to the code. Only the page says so. */
+async function readOpened() {
+  if (isReadingOpened) return;
+  isReadingOpened = true;
+  const answer = await readPage(`/showtimes/${showtime}`);
+  isReadingOpened = false;
+  if (answer) house?.open(openedOn(answer.page));
+  map?.refresh(null);
+  list.refresh(null);
+}
 
 document.addEventListener("timerend", (event) => {
   event.preventDefault();
@@ -129,52 +192,34 @@ basketElement.addEventListener("click", (event) => {
 // Forms and links: the server does the work, and parts of its page replace ours ---------------------------------
 
 document.addEventListener("submit", async (event) => {
-  const form = event.target;
-  if (!(form instanceof HTMLFormElement)) return;
-  const { pay } = basketElement.dataset;
-  if (form.id === "seats" && pay) {
-    event.preventDefault();
+  const { target, submitter } = event;
+  if (!(target instanceof HTMLFormElement) || !target.matches("#seats, [data-area], [data-release]")) return;
+  event.preventDefault();
+  const button = submitter instanceof HTMLButtonElement ? submitter : null;
+  if (target.matches("[data-release]")) {
+    tell("");
+    await basket.clear();
+    if (!basket.count) say(text("released"));
+    one("#best .button")?.focus();
+  } else if (button?.value === "keep") {
     await basket.settle();
-    if (basket.isSettled && basket.hold) location.assign(pay);
-  } else if (form.matches("#best, [data-area]")) {
-    event.preventDefault();
-    await basket.settle();
-    await send(form);
+    if (basket.isSettled && basket.hold) location.assign(basketElement.dataset.pay ?? "");
+  } else {
+    form.send(target, button);
   }
 });
 
-/** Sends a form for which the server chooses the seats. @param {HTMLFormElement} form */
-async function send(form) {
-  const body = new URLSearchParams(/** @type {any} */ (new FormData(form)));
-  // The hold may be newer than the page.
-  const to = basket.hold ? `/holds/${basket.hold}/change` : `/showtimes/${showtime}/hold`;
-  const answer = await readPage(to, { method: "POST", body });
-  if (!answer) return tell(text("failed"));
-  const fresh = one(".basket", answer.page);
-  if (!fresh) return leaveHold(); // the buyer is on another page by now
-  // The top of the page may be out of view, so the error is shown in the basket.
-  const refusal = one("[data-live=notice] .notice", answer.page);
-  refusal?.remove();
-  placeParts(answer.page);
-  placeKey(answer.page);
-  basket.set(fresh.dataset.hold ?? "", heldOnPage(answer.page));
+form.onPage = (page) => {
+  house?.open(openedOn(page));
   list.adopt(house);
-  await basket.read();
-  basket.onAgreed();
   show();
-  tell(refusal ? all("p", refusal).map((line) => line.textContent?.trim()).join(" ") : "");
-  if (!refusal) say(counted("seats", basket.count));
-}
+  map?.refresh(null);
+  reveal();
+};
 
-/** The idempotency key of a page. @param {Document} page */
-function keyOf(page) {
-  return /** @type {HTMLInputElement | null} */ (one("input[name=key]", page))?.value ?? "";
-}
-
-/** A key is for one request: the next one uses the key of the new page. @param {Document} page */
-function placeKey(page) {
-  const key = keyOf(page);
-  if (key) for (const input of all("input[name=key]")) /** @type {HTMLInputElement} */ (input).value = key;
+/** The seats that the visitor's code opens. @param {Document} page */
+function openedOn(page) {
+  return (one(".map", page)?.dataset.opened ?? "").split(" ").filter(Boolean).map(Number);
 }
 
 document.addEventListener("click", async (event) => {
@@ -197,15 +242,6 @@ async function openList(url) {
   return true;
 }
 
-for (const button of all("[data-step]")) {
-  button.addEventListener("click", () => {
-    const input = /** @type {HTMLInputElement | null} */ (button.parentElement?.querySelector("input"));
-    if (!input) return;
-    const next = Number(input.value) + Number(button.dataset.step);
-    input.value = String(Math.min(Number(input.max || Infinity), Math.max(Number(input.min || 1), next)));
-  });
-}
-
 // The map ---------------------------------------------------------------------------------------------------------
 
 /** @param {House} house */
@@ -218,7 +254,8 @@ function makeMap(house) {
     return [section.name, each.length ? `${section.name}, ${joined(each)}` : section.name];
   }));
   const map = new SeatMap(mapElement, house, { stage: text("stage"), captions });
-  new SeatTip(map, (seat) => words([priceOf(seat) ?? []].flat()).join(), (seat) => choose(house.id(seat)));
+  const price = (/** @type {number} */ seat) => words([priceOf(seat) ?? []].flat()).join();
+  tip = new SeatTip(map, price, (seat) => choose(house.id(seat)), (seat) => questionFor(house.id(seat)));
   map.show(one("[data-floor][aria-pressed=true]", mapElement)?.dataset.floor || null);
   return map;
 }
@@ -229,8 +266,13 @@ mapElement.addEventListener("click", (event) => {
   if (button.dataset.zoom) map.zoom(Number(button.dataset.zoom));
   if (button.dataset.floor === undefined) return;
   map.show(button.dataset.floor || null);
-  for (const other of all("[data-floor]", mapElement)) other.setAttribute("aria-pressed", String(other === button));
+  pressFloor(button.dataset.floor);
 });
+
+/** @param {string} name of a section; empty for all */
+function pressFloor(name) {
+  for (const button of all("[data-floor]", mapElement)) button.setAttribute("aria-pressed", String(button.dataset.floor === name));
+}
 
 document.addEventListener("change", (event) => {
   const chip = event.target;
@@ -245,7 +287,7 @@ let failures = 0;
 
 /** Loads the seats, and follows their changes. */
 async function begin() {
-  [house] = await Promise.all([readHouse(venue, showtime, opened.split(" ").filter(Boolean).map(Number)), basket.read()]);
+  [house] = await Promise.all([readHouse(venue, showtime, openedOn(document)), basket.read()]);
   if (!house) {
     say(text("loading-failed"));
     return void setTimeout(begin, pauseAfter(++failures, 5) * 1000);
@@ -255,6 +297,7 @@ async function begin() {
   if (size) map = makeMap(house);
   list.adopt(house);
   show();
+  reveal();
   const feed = new SeatFeed(showtime, mark, (message) => {
     if (!house) return;
     if ((message.seatMapVersion ?? version) !== version) {
@@ -266,6 +309,7 @@ async function begin() {
     if (changed && !changed.length) return;
     map?.refresh(changed);
     list.refresh(changed);
+    if (house.state.includes(FREE)) one("#all-taken")?.remove();
   }, (connected) => connected ? untell(text("old")) : tell(text("old")));
 }
 

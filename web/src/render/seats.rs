@@ -8,6 +8,8 @@ use std::fmt::Write;
 
 /// How many sections a page links to.
 const SECTIONS_SHOWN: usize = 60;
+/// The parts of a page's query that say what the visitor looks for. Links within the list keep them.
+const WISHES: [&str; 4] = ["quantity=", "in=", "category=", "accessible="];
 
 #[derive(Serialize)]
 struct ListedRow<'a> {
@@ -16,6 +18,10 @@ struct ListedRow<'a> {
     /// The largest number of free seats side by side.
     together: usize,
     mine: bool,
+    /// Whether a wheelchair space is free in it.
+    has_space: bool,
+    /// Whether its seats differ in price, those that are taken now included.
+    has_several_prices: bool,
     /// Indices of the prices of its seats, without duplicates.
     prices: Vec<usize>,
     seats: Vec<ListedSeat<'a>>,
@@ -25,6 +31,7 @@ struct ListedRow<'a> {
 struct ListedSeat<'a> {
     id: &'a str,
     label: &'a str,
+    price: usize,
     state: SeatState,
     wheelchair: bool,
     restricted: bool,
@@ -54,11 +61,14 @@ pub(super) fn context(view: &Seats, path: &str) -> Value {
     let Some(open) = &view.open else {
         return context! { rows => Vec::<Value>::new(), sections => Serde(Sections::none()) };
     };
-    let page = path.split('?').next().unwrap_or_default();
+    let (page, query) = path.split_once('?').unwrap_or((path, ""));
     let link = |name: &str, row: usize| {
         let mut href = format!("{page}?section={}", encoded(name));
         if row > 0 {
             let _ = write!(href, "&row={row}");
+        }
+        for wish in query.split('&').filter(|pair| WISHES.iter().any(|name| pair.starts_with(name))) {
+            let _ = write!(href, "&{wish}");
         }
         href
     };
@@ -107,6 +117,7 @@ fn listed(row: &Row) -> ListedRow<'_> {
         seats.push(ListedSeat {
             id: &seat.id,
             label: &seat.label,
+            price: seat.price,
             state: seat.state,
             wheelchair: seat.wheelchair,
             restricted: seat.restricted,
@@ -114,7 +125,9 @@ fn listed(row: &Row) -> ListedRow<'_> {
         });
     }
     let mine = row.seats.iter().any(|seat| seat.state == SeatState::Mine);
-    ListedRow { name: &row.name, free, together, mine, prices, seats }
+    let has_space = row.seats.iter().any(|seat| seat.wheelchair && seat.state == SeatState::Free);
+    let has_several_prices = row.seats.windows(2).any(|two| two[0].price != two[1].price);
+    ListedRow { name: &row.name, free, together, mine, has_space, has_several_prices, prices, seats }
 }
 
 /// Encodes a name as a value in a query.

@@ -91,7 +91,7 @@ await test("without an answer nothing changes, and all tries carry one key", asy
   await basket.toggle("A2");
   const changes = calls.filter(({ method }) => method === "PATCH");
   equal([changes.length, new Set(changes.map(({ key }) => key)).size], [3, 1]);
-  equal([heard, [...basket.chosen]], [["failed"], ["A1"]]);
+  equal([heard, [...basket.chosen]], [["offline"], ["A1"]]);
 });
 
 await test("a hold that has ended empties the basket", async () => {
@@ -118,4 +118,14 @@ await test("places without numbers are given back one by one, the last with the 
   await basket.giveBack("Standing");
   equal(calls.map(({ method, body }) => [method, body]), [["PATCH", { remove: { area: "Standing", quantity: 1 } }], ["DELETE", null]]);
   equal([basket.hold, basket.count], ["", 0]);
+});
+
+await test("removing all ends the hold, and other tabs hear of it", async () => {
+  const [here, there] = [basketOf("h", ["A1", "A2"]), basketOf("h", ["A1", "A2"])];
+  here.basket.onAgreed = () => there.basket.follow(here.basket.hold);
+  answer(() => ({ status: 204 }));
+  await here.basket.clear();
+  await until(() => there.heard.length);
+  equal([calls.map(({ method }) => method), here.heard], [["DELETE"], ["-A1", "-A2"]]);
+  equal([there.heard, there.basket.count], [["changed"], 0]);
 });

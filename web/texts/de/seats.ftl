@@ -1,139 +1,212 @@
 ## Die Seite, auf der man Plätze wählt
 
-skip-map = Ohne Saalplan, aus der Liste wählen
-seats-one-price = Nur einen Preis zeigen
-seats-map = Saalplan. Die Liste danach kann dasselbe.
+skip-map = Saalplan überspringen und aus der Liste wählen
+seats-one-price = Nach Preis filtern
+seats-map = Saalplan. Sie können auch aus der folgenden Liste wählen.
 list = Liste
-closer = Näher
-further = Weiter weg
-legend = Was die Zeichen bedeuten
+closer = Vergrößern
+further = Verkleinern
+legend = Legende
 legend-free = frei
-legend-yours = Ihre
-legend-held = vielleicht bald frei
+legend-yours = Ihre Auswahl
+legend-held = in einem anderen Warenkorb
 legend-sold = verkauft
-legend-wheelchair = Rollstuhl
-legend-restricted = Sicht eingeschränkt
 
 best-head = Beste Plätze nebeneinander
-best-quantity = Wie viele Plätze
-best-find = Finden
-best-wishes = Wo und zu welchem Preis?
-best-section = Wo?
-best-anywhere = Überall
-best-category = Welcher Preis?
-best-any-price = Jeder Preis
-best-accessible = Mit einem Rollstuhlplatz
+best-quantity = Anzahl der Plätze
+best-find = Plätze suchen
+best-other = Andere suchen
+best-beside = Einen Platz daneben hinzufügen
+best-wishes = Bereich und Preis wählen
+best-section = Bereich
+best-anywhere = Alle Bereiche
+best-category = Preis
+best-any-price = Alle Preise
 fewer = Einer weniger
 more = Einer mehr
+seat-need = Jemand von uns nutzt einen Rollstuhl
+need-ask = Ist der Platz für eine Person im Rollstuhl oder ihre Begleitung?
+need-yes = Ja
+need-no = Nein
+
+all-taken = Zurzeit ausverkauft.
+all-taken-next = Die letzten Karten liegen in anderen Warenkörben. Was nicht bezahlt wird, ist danach hier wieder zu haben.
+limit-reached = { $count ->
+    [one] Sie haben Ihre Karte für diese Vorstellung schon. Pro Person gibt es nur eine.
+   *[other] Sie haben Ihre { $count } Karten für diese Vorstellung schon. Mehr gibt es pro Person nicht.
+}
+limit-see = Meine Karten ansehen
+limit-person = Pro Person gibt es höchstens { $limit } Karten. Sie haben schon { $bought } und können noch { $max } wählen.
+
+## Was eine Suche vorschlägt
+
+offer-swap-head = { $count ->
+    [one] Ihren Platz tauschen?
+   *[other] Ihre { $count } Plätze tauschen?
+}
+offer-as_wished = { $count ->
+    [one] Diesen Platz haben wir gefunden
+   *[other] Diese Plätze haben wir gefunden
+}
+offer-next_best = Sie haben schon die beste Wahl
+offer-next_best-next = Das wäre die nächstbeste:
+offer-split = Wir finden keine { $count } Plätze nebeneinander
+offer-split-next = So sitzen Sie am nächsten beieinander:
+offer-elsewhere = { $count ->
+    [one] Wir finden keinen passenden Platz
+   *[other] Wir finden keine { $count } passenden Plätze
+}
+offer-elsewhere-next = Stattdessen ist noch frei:
+offer-beyond_code = Für Ihren Code sind keine passenden Plätze mehr frei
+offer-beyond_code-next = Stattdessen ist noch frei:
+offer-move_together = Direkt daneben können wir keinen Platz anbieten
+offer-move_together-next = Hier sitzen alle { $count } nebeneinander:
+offer-nearest = Direkt daneben können wir keinen Platz anbieten
+offer-nearest-next = Dieser liegt am nächsten:
+offer-too_few = { $left ->
+    [0] Es sind keine passenden Plätze mehr frei
+    [one] Es ist nur noch ein Platz frei
+   *[other] Es sind nur noch { $left } Plätze frei
+}
+offer-too_few-next = Gesucht haben Sie { $count }.
+offer-no_space = Für diese Vorstellung ist kein Rollstuhlplatz frei
+offer-no_others = Wir finden keine anderen passenden Plätze
+offer-row = { $section }, Reihe{"\u00A0"}{ $row }:
+offer-swap = Tauschen
+offer-add = Dazunehmen
+offer-accept = { $count ->
+    [one] Platz hinzufügen
+   *[other] Plätze hinzufügen
+}
+offer-keep = Meine behalten
+offer-decline = Nein, danke
+offer-safe = Ist jemand schneller, behalten Sie Ihre bisherigen Plätze.
+offer-kept = Ihre Plätze bleiben für Sie reserviert.
+
+## Codes, Stehplätze und die Liste
 
 code-head = Haben Sie einen Code?
 code = Code
-code-open = Meine Plätze zeigen
-code-opened = Ihr Code gilt: Sie können auch die Plätze wählen, die für „{ $channel }“ frei gehalten werden.
+code-open = Code einlösen
+code-opened = Ihr Code gilt für das Kontingent „{ $channel }“.
+code-opened-next = { $count ->
+    [0] Davon ist nichts mehr frei. Alle anderen Plätze können Sie wählen.
+    [one] Ein Platz ist noch frei. Er ist mit ◆ markiert, und die Suche schlägt ihn zuerst vor.
+   *[other] { $count } Plätze sind noch frei. Sie sind mit ◆ markiert, und die Suche schlägt sie zuerst vor.
+}
 
 places-free = { $count ->
     [0] nichts mehr frei
-    [one] { $count } Platz frei
-   *[other] { $count } Plätze frei
+   *[other] { $count } frei
 }
-area-quantity = Wie viele Plätze, { $area }
-area-take = Nehmen
-area-unnumbered = ohne festen Sitzplatz
+area-quantity = Anzahl der Karten, { $area }
+area-take = Stehplätze hinzufügen
+area-unnumbered = freie Platzwahl
 price-each = je { $price }
 
-sections = Bereiche des Hauses
-sections-other = Andere Bereiche des Hauses
-sections-before = Davor
-sections-after = Danach
+sections = Bereiche im Saal
+sections-other = Andere Bereiche im Saal
+sections-before = Vorherige Bereiche
+sections-after = Weitere Bereiche
 section-free = { $free } frei
-section-full = Hier ist gerade nichts frei. Bitte schauen Sie in einem anderen Bereich.
+section-full = Hier ist gerade nichts frei. Bitte versuchen Sie es in einem anderen Bereich.
 row = Reihe{"\u00A0"}{ $row }
-row-free = { $free } frei, { $together } nebeneinander
-row-cut = Eine Reihe hat hier mehr Plätze, als diese Liste zeigen kann. „Beste Plätze nebeneinander“ findet sie alle.
-rows-before = Reihen davor
-rows-after = Reihen danach
+row-free = { $free } frei, bis zu { $together } nebeneinander
+row-cut = Eine Reihe hat hier mehr Plätze, als diese Liste zeigen kann. „Plätze suchen“ berücksichtigt alle.
+rows-before = Vorherige Reihen
+rows-after = Weitere Reihen
 seat-word = Platz
-seat-wheelchair = Rollstuhlplatz
-seat-view = Sicht
-seat-need = Jemand von uns sitzt im Rollstuhl
-seats-add = Angekreuzte Plätze dazunehmen
+seats-add = Markierte Plätze hinzufügen
 
-## Der Korb
+## Der Warenkorb
 
-basket = Ihre Plätze
-give-back = { $seat } zurückgeben
-release = Alle zurückgeben
-total-fees = Summe mit allen Gebühren
-kept-for = Für Sie reserviert
+basket = Ihr Warenkorb
+basket-count = { $count ->
+    [0] Keine Karten
+    [one] { $count } Karte
+   *[other] { $count } Karten
+}
+give-back = { $seat } entfernen
+release = Alle entfernen
+total-fees = Summe inkl. Gebühren
+kept-for = Zeit zum Bezahlen
+kept-then = Gewählte Karten reservieren wir { $span } lang, damit Sie bezahlen können.
 more-time = Mehr Zeit
 more-time-ask = Brauchen Sie mehr Zeit?
-more-time-left = Ihre Plätze bleiben noch eine Minute reserviert.
-more-time-yes = Noch { $span } reservieren
-more-time-inside = Ihre Zeit zum Aussuchen endet in einer Minute.
-more-time-take = { $span } zum Aussuchen nehmen
-more-time-no = Ich bin gleich fertig
-session-left = Zeit zum Wählen
-keep-chosen = Angekreuzte Plätze reservieren
+more-time-left = Ihre Reservierung endet in weniger als einer Minute.
+more-time-yes = Um { $span } verlängern
+more-time-inside = Ihre Zeit zum Auswählen endet in weniger als einer Minute.
+more-time-take = Noch { $span } auswählen
+more-time-no = Nein, ich bin gleich fertig
+session-left = Zeit zum Auswählen
+keep-chosen = Markierte Plätze reservieren
 pay-for = { $count ->
     [0] Bitte erst Plätze wählen
-    [one] { $count } Platz bezahlen
-   *[other] { $count } Plätze bezahlen
+    [one] { $count } Karte bezahlen
+   *[other] { $count } Karten bezahlen
 }
 
 ## Was Skripte sagen. Sie setzen ein, was in Klammern steht.
 
-map-yours = { $seat } gehört Ihnen.
-map-back = { $seat } ist zurückgegeben.
-map-lost = Jemand war schneller: { $seats }. Alle anderen Plätze bleiben Ihre.
-map-orphan = { $seats } bliebe einzeln übrig. Nehmen Sie den Platz dazu, oder wählen Sie einen anderen.
-map-need = { $seats } ist für Menschen im Rollstuhl und ihre Begleitung. Wenn das auf Sie zutrifft, kreuzen Sie bitte zuerst „Jemand von uns sitzt im Rollstuhl“ über der Liste an.
+map-yours = { $seat } liegt in Ihrem Warenkorb.
+map-back = { $seat } wurde entfernt.
+map-released = Ihr Warenkorb ist leer.
+map-lost = Jemand war schneller: { $seats }. Ihre übrigen Plätze bleiben reserviert.
+map-orphan = So bliebe ein einzelner Platz frei: { $seats }. Nehmen Sie ihn dazu, oder wählen Sie einen anderen.
+map-need = { $seats } ist für Menschen im Rollstuhl und ihre Begleitung reserviert. Wenn das auf Sie zutrifft, schalten Sie bitte „Jemand von uns nutzt einen Rollstuhl“ ein.
 map-limit = { $max ->
-    [one] Sie können { $max } Platz nehmen.
-   *[other] Sie können bis zu { $max } Plätze nehmen.
+    [one] Sie können nur eine Karte wählen.
+   *[other] Sie können bis zu { $max } Karten wählen.
 }
-map-changed = Ihre Plätze wurden anderswo geändert. Das haben Sie jetzt.
-map-paying = Diese Plätze werden gerade bezahlt und lassen sich jetzt nicht ändern.
-map-old = Keine Verbindung. Der Saalplan ist vielleicht nicht auf dem neuesten Stand.
-map-loading-failed = Der Saalplan ist nicht gekommen. Bitte wählen Sie aus der Liste.
-map-is-mine = Ihrer
-map-is-held = wird gerade gekauft, vielleicht bald wieder frei
+map-changed = Ihr Warenkorb wurde in einem anderen Tab oder auf einem anderen Gerät geändert. Das ist der aktuelle Stand.
+map-paying = Diese Plätze werden gerade bezahlt und lassen sich deshalb nicht ändern.
+map-offline = Keine Verbindung. Was im Warenkorb liegt, bleibt reserviert. Bitte versuchen Sie es noch einmal.
+map-searching = Suche läuft …
+map-old = Keine Verbindung. Der Saalplan ist vielleicht nicht aktuell.
+map-loading-failed = Der Saalplan konnte nicht geladen werden. Bitte wählen Sie aus der Liste.
+map-is-mine = Ihre Auswahl
+map-is-held = in einem anderen Warenkorb
 map-is-sold = verkauft
 map-is-blocked = nicht im Verkauf
-map-is-restricted = Sicht eingeschränkt
+map-is-restricted = eingeschränkte Sicht
 map-is-wheelchair = Rollstuhlplatz
-map-is-companion = neben einem Rollstuhlplatz
-map-take = Diesen Platz nehmen
-map-give-back = Zurückgeben
+map-is-companion = Begleitplatz
+map-is-opened = mit Ihrem Code
+map-take = Platz hinzufügen
+map-give-back = Platz entfernen
 map-stage = Bühne
 
-## How a form went
+## Wie ein Formular ausging
 
-notice-released = Ihre Plätze sind wieder frei. Es wurde nichts abgebucht.
+notice-released = Ihr Warenkorb ist leer. Es wurde nichts abgebucht.
 notice-seats_taken = { $count ->
     [0] Jemand war schneller.
    *[other] Jemand war schneller: { $seats }
 }
-notice-seats_taken-next = Es wurde nichts abgebucht. Bitte wählen Sie andere Plätze.
-notice-no_seats_fit = So viele Plätze nebeneinander sind dort nicht mehr frei.
+notice-seats_taken-next = Ihr Warenkorb ist unverändert. Bitte wählen Sie andere Plätze.
+notice-no_seats_fit = So viele Plätze nebeneinander finden wir nicht.
 notice-no_seats_fit-next = Versuchen Sie es mit weniger Plätzen, einem anderen Bereich oder einem anderen Preis.
-notice-leaves_orphan = Mit dieser Wahl bliebe ein einzelner Platz übrig.
+notice-leaves_orphan = So bliebe ein einzelner Platz frei.
 notice-leaves_orphan-next = Nehmen Sie ihn dazu, oder rücken Sie einen Platz weiter.
-notice-too_many_seats = Sie können bis zu { $max } Plätze auf einmal nehmen.
-notice-too_many_seats-next = Es hat sich nichts geändert. Bitte wählen Sie weniger.
-notice-buyer_limit = Jeder kann bis zu { $max } Plätze haben, und Sie haben { $taken }.
-notice-buyer_limit-next = Es hat sich nichts geändert. Bitte wählen Sie weniger.
+notice-too_many_seats = { $max ->
+    [one] Sie können nur eine Karte auf einmal wählen.
+   *[other] Sie können bis zu { $max } Karten auf einmal wählen.
+}
+notice-too_many_seats-next = Ihr Warenkorb ist unverändert. Bitte wählen Sie weniger.
+notice-buyer_limit = Die Höchstzahl pro Person ist { $max }, und Sie haben schon { $taken }.
+notice-buyer_limit-next = Ihr Warenkorb ist unverändert.
 notice-area_full = { $available ->
     [0] Dort ist kein Platz mehr frei.
     [one] Dort ist nur noch { $available } Platz frei.
    *[other] Dort sind nur noch { $available } Plätze frei.
 }
-notice-area_full-next = Es hat sich nichts geändert. Bitte wählen Sie weniger Plätze oder einen anderen Bereich.
+notice-area_full-next = Ihr Warenkorb ist unverändert. Bitte wählen Sie weniger Karten oder einen anderen Bereich.
 notice-nothing_chosen = Es war nichts ausgewählt.
-notice-nothing_chosen-next = Wählen Sie aus, was Sie meinen, und drücken Sie den Knopf noch einmal.
-notice-need_not_stated = Sie haben einen Platz für Menschen im Rollstuhl oder ihre Begleitung gewählt.
-notice-need_not_stated-next = Wenn das auf Sie zutrifft, kreuzen Sie bitte das Feld über der Liste an, und wählen Sie noch einmal. Sonst nehmen Sie bitte einen anderen Platz.
-notice-no_such_code = Dieser Code öffnet hier keine Plätze.
-notice-no_such_code-next = Bitte vergleichen Sie ihn mit dem, den Sie bekommen haben. Vielleicht ist er auch abgelaufen.
-notice-staying = Sie haben jetzt mehr Zeit zum Aussuchen.
-notice-no_more_choosing = Mehr Zeit zum Aussuchen gibt es nicht.
-notice-no_more_choosing-next = Bitte suchen Sie Ihre Plätze aus, bevor die Zeit um ist.
+notice-nothing_chosen-next = Bitte treffen Sie eine Auswahl, und versuchen Sie es noch einmal.
+notice-need_not_stated = Dieser Platz ist für Menschen im Rollstuhl und ihre Begleitung reserviert.
+notice-need_not_stated-next = Wenn das auf Sie zutrifft, schalten Sie bitte „Jemand von uns nutzt einen Rollstuhl“ ein, und wählen Sie ihn noch einmal. Sonst wählen Sie bitte einen anderen Platz.
+notice-no_such_code = Dieser Code gilt hier nicht.
+notice-no_such_code-next = Bitte prüfen Sie Ihre Eingabe. Vielleicht ist der Code auch abgelaufen.
+notice-staying = Sie haben jetzt mehr Zeit zum Auswählen.
+notice-no_more_choosing = Die Zeit zum Auswählen lässt sich nicht mehr verlängern.
+notice-no_more_choosing-next = Bitte wählen Sie Ihre Plätze, bevor die Zeit abläuft.

@@ -1,0 +1,72 @@
+//! The page of the seats in a real Chromium: what only scripts and styles do.
+
+use crate::support::{Cluster, ask, eventually, turn};
+use crate::{KEPT, address, axe, driver};
+use serde_json::json;
+
+/// A small laptop.
+const LAPTOP: (u32, u32) = (1366, 650);
+
+#[test]
+fn a_family_with_a_wheelchair_user_chooses_on_a_small_laptop() {
+    let _turn = turn();
+    let Some(driver) = driver("the page of the seats") else { return };
+    let cluster = Cluster::start(1, 1);
+    let token = cluster.token();
+    let showtime = cluster.sell(&token, &["--method", "passthrough"]);
+    let head = format!(
+        "PATCH /api/v1/showtimes/{showtime}/sale HTTP/1.1\r\nAuthorization: Bearer {token}\r\n\
+         Content-Type: application/json"
+    );
+    eventually("wheelchair spaces are reserved", || {
+        ask(cluster.http_address(), &head, r#"{"accessibleOpensHours": 24}"#).starts_with("HTTP/1.1 200").then_some(())
+    });
+    let window = driver.window(LAPTOP.0, LAPTOP.1);
+    window.open(&address(&cluster, &showtime));
+    let has = |count: usize| {
+        let lines = || window.run("return document.querySelectorAll('#chosen li').length");
+        eventually(&format!("the basket has {count} seats"), || (lines() == json!(count)).then_some(()));
+    };
+
+    // The question is asked where the space is chosen, and its answer turns the switch on. Only a page that has loaded
+    // the seats can ask it.
+    window.see(".map canvas[width]");
+    window.press("#seats details[data-row='A'] summary");
+    window.press("label:has(> input[value='Stalls-A-23'])");
+    window.press("details[data-row='A'] #need button[value=yes]");
+    window.see(KEPT);
+    assert!(window.see("#chosen").contains("wheelchair space"));
+    window.press("button[value=beside]");
+    has(2);
+    assert!(window.see("#chosen").contains("companion seat"));
+
+    // While a search is under way its button says so.
+    window.write("#best input[name=quantity]", "6");
+    let pressed =
+        window.run("const find = document.querySelector('[value=find]'); find.click(); return find.textContent");
+    assert_eq!(pressed, "Searching…");
+    window.see("#offer");
+    axe::check(&window, "an offer");
+    window.press("#offer button[value=swap]");
+    has(6);
+    for part in [".basket .total", KEPT, ".basket button.main"] {
+        let in_sight = window.run(&format!(
+            "const part = document.querySelector('{part}'), box = part.getBoundingClientRect();
+             return box.bottom <= innerHeight && part.contains(document.elementFromPoint(box.left + 9, box.bottom - 9))"
+        ));
+        assert_eq!(in_sight, true, "{part}");
+    }
+    window.picture("seats-laptop");
+
+    window.run(&format!("new BroadcastChannel('basket {showtime}').onmessage = (event) => (window.told = event.data)"));
+    window.press("#best [data-step='1']");
+    assert_eq!(window.see("#told"), "You can choose up to 6 tickets.");
+    window.press("[data-release] button");
+    eventually("other tabs hear that nothing is held", || {
+        (window.run("return window.told") == json!("")).then_some(())
+    });
+    has(0);
+    let wishes = "return ['[name=quantity]', '[name=accessible]:checked']
+        .map((field) => document.querySelector(`#best ${field}`)?.value)";
+    assert_eq!(window.run(wishes), json!(["6", "true"]));
+}

@@ -1,0 +1,125 @@
+// Sends the forms for which the server chooses the seats, and shows parts of the page that it answers with: the basket,
+// an offer, or the reason why nothing changed. What was typed stays as it is.
+
+import { all, one } from "./dom.js";
+import { leaveHold, say, tell } from "./page.js";
+import { placeParts, readPage } from "./renew.js";
+import { counted, text } from "./texts.js";
+
+/** @typedef {import("./basket.js").Basket} Basket */
+
+export class SeatForm {
+  /** @param {string} showtime @param {Basket} basket */
+  constructor(showtime, basket) {
+    this.showtime = showtime;
+    this.basket = basket;
+    this.isBusy = false;
+    /** @type {(page: Document) => void} called when parts of this page have replaced ours */
+    this.onPage = () => {};
+    this.onOfferDropped = () => {};
+    document.addEventListener("click", (event) => {
+      if (!(event.target instanceof Element) || !event.target.closest("[data-decline]")) return;
+      event.preventDefault();
+      this.dropOffer();
+      one("#best .button")?.focus();
+    });
+  }
+
+  /** The ids of the seats that are offered. */
+  get offered() {
+    return all("#offer [name=offered]").map((input) => /** @type {HTMLInputElement} */ (input).value);
+  }
+
+  dropOffer() {
+    one("[data-live=offer]")?.replaceChildren();
+    this.onOfferDropped();
+  }
+
+  /** @param {HTMLFormElement} form @param {HTMLButtonElement | null} button */
+  async send(form, button) {
+    if (this.isBusy) return;
+    this.isBusy = true;
+    const done = showBusy(button);
+    try {
+      await this.basket.settle();
+      const body = new URLSearchParams(/** @type {any} */ (new FormData(form)));
+      if (button?.name) body.set(button.name, button.value);
+      if (body.has("held")) body.set("held", String(this.basket.held.size));
+      const isAnswered = await this.post(body);
+      // The button of an offer is gone with it.
+      const next = one("#offer") ?? (button?.isConnected ? null : one(".basket button.main"));
+      if (isAnswered) next?.focus({ preventScroll: true });
+      if (isAnswered) one("#offer")?.scrollIntoView({ block: "nearest" });
+    } finally {
+      done();
+      this.isBusy = false;
+      this.basket.onChange(); // the labels of the button depend on the basket
+    }
+  }
+
+  /** Adds one seat. @param {string} id */
+  async add(id) {
+    await this.basket.settle();
+    const body = new URLSearchParams({ key: keyOf(document), do: "keep", add: id });
+    if (this.basket.needsAccessible()) body.set("accessible", "true");
+    if (!(await this.post(body, ["basket", "offer"]))) this.basket.onChange();
+  }
+
+  /** Makes a new visitor a guest. Returns whether that succeeded. */
+  async enter() {
+    const answer = await readPage(`/showtimes/${this.showtime}/join`, { method: "POST", body: new URLSearchParams({ key: keyOf(document) }) });
+    if (answer) placeKey(answer.page);
+    return answer?.ok ?? false;
+  }
+
+  /** Returns whether a page came. @param {URLSearchParams} body @param {string[]} [parts] the live parts that are replaced; all if not given */
+  async post(body, parts) {
+    const { basket } = this;
+    const answer = await readPage(`/showtimes/${this.showtime}/hold`, { method: "POST", body });
+    const fresh = answer && one(".basket", answer.page);
+    if (!answer || !fresh) {
+      if (!answer) tell(text("offline"));
+      else if (answer.retryAfter) tell(text("failed"));
+      else leaveHold(); // the buyer is on another page by now
+      return false;
+    }
+    // The top of the page may be out of view, so the error is shown in the basket.
+    const refusal = one("[data-live=notice] .notice", answer.page);
+    refusal?.remove();
+    const held = all("[data-seat]", fresh).map((line) => line.dataset.seat ?? "");
+    placeParts(answer.page, parts);
+    placeKey(answer.page);
+    basket.set(fresh.dataset.hold ?? "", held);
+    await basket.read();
+    basket.onAgreed();
+    this.onPage(answer.page);
+    tell(refusal ? all("p", refusal).map((line) => line.textContent?.trim()).join(" ") : "");
+    const state = basket.count ? null : one("[data-live=state] .warn");
+    state?.scrollIntoView({ block: "nearest" });
+    if (!refusal && !one("#offer")) say(state?.textContent ?? counted("seats", basket.count));
+    return true;
+  }
+}
+
+/** Says on a button that its request is under way. Returns what ends that. @param {HTMLButtonElement | null} button */
+function showBusy(button) {
+  if (!button) return () => {};
+  button.setAttribute("aria-busy", "true");
+  const labels = ["find", "beside"].includes(button.value) ? [...button.childNodes] : null;
+  if (labels) button.textContent = text("searching");
+  return () => {
+    button.removeAttribute("aria-busy");
+    if (labels) button.replaceChildren(...labels);
+  };
+}
+
+/** The idempotency key of a page. @param {Document} page */
+function keyOf(page) {
+  return /** @type {HTMLInputElement | null} */ (one("input[name=key]", page))?.value ?? "";
+}
+
+/** A key is for one request: the next one uses the key of the new page. @param {Document} page */
+function placeKey(page) {
+  const key = keyOf(page);
+  if (key) for (const input of all("input[name=key]")) /** @type {HTMLInputElement} */ (input).value = key;
+}

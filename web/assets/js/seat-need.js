@@ -1,0 +1,45 @@
+// The wheelchair switch, and the question that is asked where somebody chooses a reserved seat while it is off.
+
+import { one } from "./dom.js";
+
+export class SeatNeed {
+  constructor() {
+    this.switch = /** @type {HTMLInputElement | null} */ (one("#seats [name=accessible]"));
+    this.question = /** @type {HTMLElement} */ (one("#need"));
+    /** Called when the switch has changed. */
+    this.onChange = () => {};
+    /** @type {(isNeeded: boolean) => void} */
+    this.onAnswer = () => {};
+    /** @type {HTMLElement | null} */
+    this.asker = null; // gets the focus back
+    this.switch?.addEventListener("change", () => this.onChange());
+    this.question.addEventListener("click", ({ target }) => target instanceof HTMLButtonElement && this.answer(target.value === "yes"));
+  }
+
+  get isOn() {
+    return this.switch?.checked ?? false;
+  }
+
+  /** The question, for the caller to place; null if nothing has to be asked. @param {(isNeeded: boolean) => void} onAnswer */
+  ask(onAnswer) {
+    if (this.isOn || this.switch?.dataset.needed === undefined) return null;
+    [this.onAnswer, this.asker] = [onAnswer, null];
+    this.question.hidden = false;
+    return this.question;
+  }
+
+  /** Places the question below the row of a box in the list. @param {HTMLElement} box */
+  showAfter(box) {
+    this.asker = box;
+    box.closest(".seats")?.after(this.question);
+    one("button", this.question)?.focus();
+  }
+
+  /** @param {boolean} isNeeded */
+  answer(isNeeded) {
+    this.question.hidden = true;
+    if (this.switch && isNeeded) this.switch.checked = true;
+    this.asker?.focus();
+    this.onAnswer(isNeeded);
+  }
+}

@@ -1,0 +1,13 @@
+// The two buttons beside a number of tickets. Beyond its most, the page says why.
+
+import { tell } from "./page.js";
+import { text } from "./texts.js";
+
+document.addEventListener("click", (event) => {
+  const button = event.target instanceof Element ? event.target.closest("[data-step]") : null;
+  const input = button?.parentElement?.querySelector("input");
+  if (!(button instanceof HTMLElement) || !input) return;
+  const [next, most] = [Number(input.value) + Number(button.dataset.step), Number(input.max || Infinity)];
+  input.value = String(Math.min(most, Math.max(Number(input.min || 1), next)));
+  tell(next > most ? text("limit") : "");
+});

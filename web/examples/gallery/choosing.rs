@@ -1,0 +1,55 @@
+//! The page of the seats with offers, limits and a code.
+
+use super::{Sample, euros, hold, seats};
+use vestibule_web::View;
+use vestibule_web::views::{Code, OfferReason, SeatDetails, SeatKind, SeatOffer, Seats};
+
+pub(super) fn add_all(samples: &mut Vec<Sample>) {
+    let base = samples.iter().find(|sample| sample.name == "seats").expect("a sample of the seats").clone();
+    let mut add = |name: &str, view: Seats, change: &dyn Fn(&mut SeatDetails)| {
+        let mut sample = Sample { name: format!("seats-{name}"), view: View::Seats(view), ..base.clone() };
+        let details = &mut sample.details.seats;
+        (details.hold_seconds, details.person_max) = (120, 6);
+        let kinds = [("Stalls-H-7", SeatKind::Wheelchair), ("Stalls-H-9", SeatKind::Companion)];
+        details.kinds = kinds.map(|(seat, kind)| (seat.to_owned(), kind)).into();
+        change(details);
+        samples.push(sample);
+    };
+    let offer = |reason, can_swap| {
+        let mut offer = SeatOffer::new(reason, 2);
+        (offer.items, offer.total) = (hold().items, Some(euros(190)));
+        (offer.can_swap, offer.can_add) = (can_swap, true);
+        Some(offer)
+    };
+    for (name, reason) in [
+        ("swap", OfferReason::AsWished),
+        ("next-best", OfferReason::NextBest),
+        ("move", OfferReason::MoveTogether),
+        ("nearest", OfferReason::Nearest),
+    ] {
+        add(name, seats(Some(hold())), &|details| details.offer = offer(reason, reason != OfferReason::Nearest));
+    }
+    for (name, reason) in [
+        ("found", OfferReason::AsWished),
+        ("split", OfferReason::Split),
+        ("elsewhere", OfferReason::Elsewhere),
+        ("beyond-code", OfferReason::BeyondCode),
+        ("too-few", OfferReason::TooFew),
+    ] {
+        add(name, seats(None), &|details| details.offer = offer(reason, false));
+    }
+    for (name, reason) in [("no-space", OfferReason::NoSpace), ("no-others", OfferReason::NoOthers)] {
+        add(name, seats(Some(hold())), &|details| details.offer = Some(SeatOffer::new(reason, 2)));
+    }
+    add("limit", Seats { max_seats: 4, ..seats(None) }, &|details| {
+        (details.bought, details.offer) = (2, Some(SeatOffer::new(OfferReason::Limit, 5)));
+    });
+    add("bought", Seats { max_seats: 0, ..seats(None) }, &|details| details.bought = 6);
+    let code = Code::Opened { channel: "Press".to_owned() };
+    add("code", Seats { code, opened: vec![30, 31], ..seats(None) }, &|details| {
+        details.by_code = ["Stalls-B-3", "Stalls-B-4"].map(|seat| (seat.to_owned(), true)).into();
+    });
+    let mut taken = seats(None);
+    taken.sections.iter_mut().for_each(|section| section.free = 0);
+    add("all-taken", taken, &|_| {});
+}
