@@ -192,7 +192,13 @@ impl Window<'_> {
     /// Clicks an element as soon as that is possible.
     pub(crate) fn press(&self, selector: &str) {
         eventually(&format!("{selector} can be pressed"), || {
-            self.post(&format!("/element/{}/click", self.find(selector)?), &json!({})).ok()
+            let pressed = self.post(&format!("/element/{}/click", self.find(selector)?), &json!({})).ok();
+            if pressed.is_none() {
+                // It may lie under the basket, which a person would scroll it away from.
+                let script = "document.querySelector(arguments[0])?.scrollIntoView({block: 'center'})";
+                self.post("/execute/sync", &json!({"script": script, "args": [selector]})).ok();
+            }
+            pressed
         });
     }
 

@@ -91,7 +91,7 @@ impl Desk {
     /// Whether a buyer who picks such a seat has to confirm the need now.
     pub(crate) async fn asks_need(&self, showtime: &Showtime) -> Result<bool, Fault> {
         let hours = self.accessible_hours(showtime).await?;
-        let opens_at = hours.map(|hours| showtime.info.starts_at.0.saturating_sub(u64::from(hours) * HOUR));
+        let opens_at = hours.map(|hours| showtime.starts_at().0.saturating_sub(u64::from(hours) * HOUR));
         Ok(opens_at.is_some_and(|opens_at| self.clock.now().0 < opens_at))
     }
 

@@ -77,7 +77,7 @@ impl Desk {
         until: Option<Timestamp>,
     ) -> Result<MadeCode, Fault> {
         check_line("channel", channel)?;
-        let until = until.unwrap_or(showtime.info.starts_at);
+        let until = until.unwrap_or(showtime.starts_at());
         if until <= self.clock.now() {
             return Err(out_of_bounds("expiresAt", "a code that has ended opens nothing"));
         }

@@ -324,17 +324,18 @@ impl Desk {
         let (info, layout) = (&showtime.info, &showtime.layout);
         let names = layout.map.categories.iter().map(|category| category.name.clone());
         let hours = self.accessible_hours(&showtime).await?;
+        let (sale, prices) = (showtime.status().await?.view.sale.clone(), &showtime.particulars().prices);
         let outline = Outline {
             venue: Some(info.venue),
-            currency: info.prices.first().map(|price| price.currency),
-            prices: names.zip(info.prices.iter().copied()).collect(),
-            sale: showtime.status().await?.view.sale.clone(),
+            currency: prices.first().map(|price| price.currency),
+            prices: names.zip(prices.iter().copied()).collect(),
+            sale,
             accessible: Some(AccessibleHours { hours }),
             has_pace: true,
             original: Some(id),
             ..Outline::default()
         };
-        Ok((Some(info.event), outline, Some(info.starts_at)))
+        Ok((Some(info.event), outline, Some(showtime.starts_at())))
     }
 
     /// The outline with the time zone of its venue, if that has one.

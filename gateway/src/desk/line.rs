@@ -45,7 +45,7 @@ impl Desk {
 
     /// When a show begins; 0 if that is not known now.
     pub(crate) async fn starts_at(&self, showtime: ShowtimeId) -> Timestamp {
-        self.mirror.showtime(showtime).await.map_or(Timestamp::default(), |showtime| showtime.info.starts_at)
+        self.mirror.showtime(showtime).await.map_or(Timestamp::default(), |showtime| showtime.starts_at())
     }
 
     /// What a link opens that carries the caller's place, holds and orders in a showtime to another device.
@@ -67,7 +67,7 @@ impl Desk {
             return Err(Fault::WrongToken("this needs an access token"));
         }
         let id = TicketId { showtime: ticket.showtime, number: ticket.number };
-        let (position, starts_at) = (self.mirror.ticket_position(id), showtime.info.starts_at);
+        let (position, starts_at) = (self.mirror.ticket_position(id), showtime.starts_at());
         Ok(PlaceGrant { owner: caller, ticket: id, position, starts_at })
     }
 

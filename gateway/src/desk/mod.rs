@@ -66,7 +66,7 @@ pub(crate) use done::Done;
 pub(crate) use drafts::{Answers, Draft, DraftChange};
 pub(crate) use draw::Proof;
 pub(crate) use events::EventChange;
-pub(crate) use holds::{HeldHere, SeatRequest, seat_ids};
+pub(crate) use holds::{Found, HeldHere, Reason, SeatRequest, Shopper, Wishes, best_of, seat_ids};
 pub(crate) use kept_back::BlocksChanged;
 pub(crate) use line::Queued;
 pub(crate) use movements::{Movements, Sums};

@@ -68,7 +68,7 @@ impl Desk {
         showtime.changed(index);
         applied.outcome()?;
         let mut status = showtime.status_now().await?;
-        let starts_at = showtime.info.starts_at;
+        let starts_at = showtime.starts_at();
         if had_end && status.view.sale.closes_at.is_none() && starts_at > self.clock.now() {
             let patch = SalePatch { closes_at: Some(Some(starts_at)), ..SalePatch::default() };
             self.change_sale(caller, id, &key.step("end"), patch).await?;

@@ -53,8 +53,8 @@ pub(super) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Resul
         }),
         show,
     };
-    let settings = FrameSettings { heading: Some(showtime.layout.name.clone()), ..FrameSettings::default() };
-    visit.page(StatusCode::OK, &View::Draw(view), settings).await
+    visit.tell_of(&showtime, bill.as_deref());
+    visit.page(StatusCode::OK, &View::Draw(view), FrameSettings::default()).await
 }
 
 async fn ticket_of(visit: &Visit, showtime: &Arc<Showtime>) -> Result<Option<TicketView>, Problem> {

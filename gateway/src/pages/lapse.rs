@@ -5,14 +5,14 @@
 use super::checkout::blank_form;
 use super::form::Form;
 use super::scene::{Scene, path_of};
-use super::values::items;
+use super::values::{items, total};
 use super::visit::{Visit, patiently};
 use crate::desk::{Desk, SeatRequest, seat_ids};
 use crate::http::problem::Problem;
 use vestibule_api::Code;
 use vestibule_api::since::Since;
 use vestibule_engine::{AreaId, HoldId, Places, SeatId, SeatState, ShowtimeId, Timestamp};
-use vestibule_web::views::{Checkout, Hold, HoldItem, Loss, Money, Retake};
+use vestibule_web::views::{Checkout, Hold, Loss, Retake};
 
 /// The most areas that a form may name.
 const AREAS_MAX: usize = 32;
@@ -23,9 +23,8 @@ pub(super) async fn view(visit: &Visit, scene: &Scene, form: &Form) -> Option<(C
     let seats = seat_ids(&form.all("seats"), layout).ok()?;
     let areas = areas(form).map(|(name, quantity)| Some((layout.map.area_id(name)?, quantity)));
     let places = Places { seats: seats.into_iter().collect(), areas: areas.collect::<Option<_>>()? };
-    let items = items(&places, &scene.showtime);
-    let prices = items.iter().map(|(HoldItem::Seat { price, .. } | HoldItem::Places { price, .. })| price.clone());
-    let total = prices.reduce(|sum, price| Money { amount: sum.amount.saturating_add(price.amount), ..sum })?;
+    let items = items(&places, None, &scene.showtime);
+    let total = total(&items)?;
     let retake = if scene.is_sold_out() {
         Retake::Taken
     } else if !scene.is_inside() {

@@ -272,10 +272,6 @@ pub(super) async fn lost(visit: Visit, showtime: &Showtime, show: Show) -> Resul
         link: None,
         ticket: None,
     };
-    let settings = FrameSettings {
-        heading: Some(showtime.layout.name.clone()),
-        renew_after: Some(retry_after),
-        ..FrameSettings::default()
-    };
+    let settings = FrameSettings { renew_after: Some(retry_after), ..FrameSettings::default() };
     visit.page(StatusCode::SERVICE_UNAVAILABLE, &View::Line(view), settings).await
 }

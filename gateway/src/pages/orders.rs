@@ -4,7 +4,7 @@ use super::about::{facts, way};
 use super::checkout::{notice_beside, pay_form};
 use super::form::Form;
 use super::scene::bill_of;
-use super::values::{self, items, listed_at, money, order_number, secs_until, show};
+use super::values::{self, items, kinds, listed_at, money, order_number, secs_until, show};
 use super::visit::{FrameSettings, Visit, notice_of, patiently};
 use crate::desk::{OrderHere, left_of};
 use crate::ground::fault::no_such_order;
@@ -102,6 +102,7 @@ pub(super) async fn order_page(
         State::Completed if showtime.particulars().cancellation.is_some() => {
             OrderState::Refunded(MoneyBack { amount: money(left_of(order)), done: false })
         }
+        State::PendingPayment if showtime.particulars().cancellation.is_some() => OrderState::Canceled,
         State::PendingPayment => OrderState::ToPay {
             pay: pay_form(&desk, refused, Some(&order.email)),
             left: secs_until(order.pay_by, desk.clock.now()),
@@ -122,7 +123,8 @@ pub(super) async fn order_page(
         (Some((_, problem)), _) => notice_of(problem),
         (None, _) => was_declined.then_some(Notice::CardDeclined),
     };
-    let mut lines = items(&order.places, order.hold, showtime);
+    let mut lines = items(&order.places, Some(order.hold), showtime);
+    visit.details.seats.kinds = kinds(&showtime.layout, order.places.seats.iter().copied());
     if let OrderState::Paid { passes } = &state {
         // The total is what was paid, so places that were refunded since are listed too.
         lines.extend(passes.iter().filter(|pass| pass.state == PassState::Void).filter_map(returned));

@@ -35,7 +35,7 @@ pub(super) async fn link(desk: &Desk, grant: PlaceGrant) -> Option<PlaceLink> {
 }
 
 /// `GET /place/{token}`
-pub(super) async fn show_place(Path(token): Path<String>, visit: Visit, query: Query) -> Result<Response, Problem> {
+pub(super) async fn show_place(Path(token): Path<String>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
     let desk = visit.desk.clone();
     let (id, verified, _) = read(&desk, &token).await?;
     let showtime = desk.mirror.showtime(id).await?;
@@ -52,8 +52,8 @@ pub(super) async fn show_place(Path(token): Path<String>, visit: Visit, query: Q
         token,
         order: order(&query, id).map(|order| order.to_string()),
     };
-    let settings = FrameSettings { heading: Some(showtime.layout.name.clone()), ..FrameSettings::default() };
-    visit.page(StatusCode::OK, &View::Place(view), settings).await
+    visit.tell_of(&showtime, bill.as_deref());
+    visit.page(StatusCode::OK, &View::Place(view), FrameSettings::default()).await
 }
 
 /// `POST /place/{token}`

@@ -22,11 +22,6 @@ pub(super) struct Scene {
 }
 
 impl Scene {
-    /// The name in the header of the page.
-    pub(super) fn heading(&self) -> Option<String> {
-        Some(self.showtime.layout.name.clone())
-    }
-
     /// A time in the venue's time zone.
     pub(super) fn moment(&self, at: Timestamp) -> Moment {
         values::moment(at, self.show.starts_at.zone.as_deref())

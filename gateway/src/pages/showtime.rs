@@ -70,8 +70,15 @@ async fn draw(
     visit.about = Some(id);
     let bill = bill_of(&desk, &showtime).await;
     let show = values::show(&showtime, bill.as_deref());
+    let status = showtime.status().await;
+    visit.tell_of(&showtime, bill.as_deref());
+    if showtime.particulars().cancellation.is_some() {
+        visit.note_queue(id, false);
+        let status = if refused.is_some() { StatusCode::CONFLICT } else { StatusCode::OK };
+        return visit.page(status, &View::Canceled(show), FrameSettings::default()).await;
+    }
     let seen = async {
-        let status = showtime.status().await?;
+        let status = status?;
         let standing = match visit.caller {
             Some(caller) => desk.see_standing(caller, &showtime, &status, visit.index_min(id.group())).await?,
             None => Arc::default(),
@@ -105,6 +112,9 @@ async fn draw(
     }
     visit.note_queue(id, turns::is_under_way(&scene.standing));
     let held = scene.held();
+    if let Some(hold) = held {
+        scene.showtime.know_prices(hold.hold, &hold.places, hold.total).await;
+    }
     let lapsed = match of_checkout {
         Some((form, _)) if held.is_none() && visit.caller.is_some() => lapse::view(&visit, &scene, form).await,
         _ => None,
@@ -137,6 +147,7 @@ async fn draw(
             (View::Line(view), renew_after)
         }
     };
+    visit.details.seats = seats::details(&desk, &scene, &view, query).await?;
     let status = refused.as_ref().map_or(StatusCode::OK, |refused| refused.problem.status());
     let notice = notice.or_else(|| {
         refused.as_ref().and_then(|Refused { problem, .. }| match &view {
@@ -152,7 +163,7 @@ async fn draw(
     let as_of = as_of(&scene.status, scene.now, scene.show.starts_at.zone.as_deref());
     let renew_after = if as_of.is_some() { renew_after.or(Some(LATE_SECS)) } else { renew_after };
     let notice = notice.or(as_of);
-    visit.page(status, &view, FrameSettings { heading: scene.heading(), renew_after, notice }).await
+    visit.page(status, &view, FrameSettings { heading: None, renew_after, notice }).await
 }
 
 /// The notice for a visitor who holds no seats. Whoever came to pay is told why; whoever has paid, that they have.

@@ -45,6 +45,9 @@ async fn turn(desk: &Desk, session: &Session, id: ShowtimeId, index_min: u64) ->
     let Some(caller) = session.caller_in(desk, id).await? else { return Ok(None) };
     let showtime = desk.mirror.showtime(id).await?;
     let status = showtime.status().await?;
+    if showtime.particulars().cancellation.is_some() {
+        return Ok(None);
+    }
     let standing = desk.see_standing(caller, &showtime, &status, index_min).await?;
     let show = show(&showtime, bill_of(desk, &showtime).await.as_deref());
     let left = |until: Option<_>| until.map_or(0, |until| secs_until(until, desk.clock.now()));

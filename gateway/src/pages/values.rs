@@ -3,8 +3,9 @@
 use crate::desk::OrderHere;
 use crate::mirror::{Layout, OnTheBill, Showtime};
 use crate::passes::{self, Spot};
-use vestibule_engine::{CategoryCounts, HoldId, OrderId, Places, SeatId, Timestamp};
-use vestibule_web::views::{HoldItem, Moment, Money, Pass, PassState, PriceGroup, SeatName, Show};
+use std::collections::BTreeMap;
+use vestibule_engine::{CategoryCounts, HoldId, OrderId, Places, SEAT_COMPANION, SEAT_WHEELCHAIR, SeatId, Timestamp};
+use vestibule_web::views::{HoldItem, Moment, Money, Pass, PassState, PriceGroup, SeatKind, SeatName, Show};
 
 pub(super) fn money(money: vestibule_engine::Money) -> Money {
     Money { amount: money.amount, currency: money.currency.to_string() }
@@ -58,16 +59,38 @@ pub(super) fn order_number(order: OrderId) -> String {
     format!("{}-{:04}", order.group().0, order.counter())
 }
 
-/// Where a seat stands in a list: by row, and there by its number, wherever the numbers begin.
-pub(super) fn listed_at(layout: &Layout, seat: SeatId) -> impl Ord + use<> {
-    let number = seat_name(layout, seat).map(|name| (name.seat.len(), name.seat));
-    (layout.index.row_of(seat).map(|span| span.first), number)
+/// The wheelchair spaces and companion seats among these, by their ids.
+pub(super) fn kinds(layout: &Layout, seats: impl Iterator<Item = SeatId>) -> BTreeMap<String, SeatKind> {
+    seats.filter_map(|seat| Some((layout.index.label(seat)?.to_owned(), kind_of(layout, seat)?))).collect()
 }
 
-/// Seats and places with the prices that they have in a hold.
-pub(super) fn items(places: &Places, hold: HoldId, showtime: &Showtime) -> Vec<HoldItem> {
+fn kind_of(layout: &Layout, seat: SeatId) -> Option<SeatKind> {
+    let span = layout.index.row_of(seat)?;
+    let row = layout.map.sections.get(span.section as usize)?.rows.get(span.row as usize)?;
+    match row.seats.get((seat.0 - span.first.0) as usize)?.flags {
+        flags if flags & SEAT_WHEELCHAIR != 0 => Some(SeatKind::Wheelchair),
+        flags if flags & SEAT_COMPANION != 0 => Some(SeatKind::Companion),
+        _ => None,
+    }
+}
+
+/// Where a seat stands in a list: wheelchair spaces, companion seats, then by row, and there by its number, wherever the
+/// numbers begin.
+pub(super) fn listed_at(layout: &Layout, seat: SeatId) -> impl Ord + use<> {
+    let (kind, number) = (kind_of(layout, seat), seat_name(layout, seat).map(|name| (name.seat.len(), name.seat)));
+    (kind.is_none(), kind, layout.index.row_of(seat).map(|span| span.first), number)
+}
+
+/// What these cost together. `None` if there are none.
+pub(super) fn total(items: &[HoldItem]) -> Option<Money> {
+    let prices = items.iter().map(|(HoldItem::Seat { price, .. } | HoldItem::Places { price, .. })| price.clone());
+    prices.reduce(|sum, price| Money { amount: sum.amount.saturating_add(price.amount), ..sum })
+}
+
+/// Seats and places with the prices that they have in a hold, or would have in a new one.
+pub(super) fn items(places: &Places, hold: Option<HoldId>, showtime: &Showtime) -> Vec<HoldItem> {
     let (layout, particulars) = (&showtime.layout, showtime.particulars());
-    let prices = particulars.prices_of(hold);
+    let prices = hold.map_or(&*particulars.prices, |hold| particulars.prices_of(hold));
     let mut seats = places.seats.clone();
     seats.sort_by_cached_key(|&seat| listed_at(layout, seat));
     let price = |category: vestibule_engine::CategoryId| prices.get(usize::from(category.0)).copied();

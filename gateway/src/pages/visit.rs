@@ -103,7 +103,7 @@ impl From<Confirmation> for Notice {
 /// Settings of a page's frame that do not follow from the visit.
 #[derive(Debug, Default)]
 pub(super) struct FrameSettings {
-    /// The name in the header: of the venue for buyers, of the house for organisers.
+    /// The name in the header. Without one it is the seller of what the page shows.
     pub(super) heading: Option<String>,
     pub(super) renew_after: Option<u32>,
     pub(super) notice: Option<Notice>,

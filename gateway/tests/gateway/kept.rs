@@ -117,7 +117,7 @@ async fn a_link_with_a_code_opens_its_seats_on_the_page() {
     let path = format!("/showtimes/{showtime}");
     let mut ann = Browser::new(&world);
     let is_free = |ann: &Browser<'_>| {
-        ann.page.html.split("<label").any(|l| l.contains("value=\"Stalls-A-2\"") && !l.contains("hidden"))
+        ann.page.html.split("<label").any(|l| l.contains("value=\"Stalls-A-2\"") && !l.contains(" hidden"))
     };
     ann.open(&path).await.expect(200, "seats");
     assert!(!is_free(&ann) && ann.page.says("name=\"code\""), "{}", ann.page.html);
@@ -130,7 +130,7 @@ async fn a_link_with_a_code_opens_its_seats_on_the_page() {
     // The final address does not contain the code.
     assert_eq!(ann.path, path);
     assert!(
-        is_free(&ann) && ann.page.says("data-opened=\"0 1 2\"") && ann.page.says("kept for “press”"),
+        is_free(&ann) && ann.page.says("data-opened=\"0 1 2\"") && ann.page.says("reserved for “press”"),
         "{}",
         ann.page.html
     );
@@ -252,7 +252,7 @@ async fn the_page_asks_for_the_need_in_plain_words() {
     assert!(ann.open(&path).await.expect(200, "seats").says("One of us uses a wheelchair"));
     let hold = format!("{path}/hold");
     ann.submit(&hold, &[("seats", "Stalls-A-1")]).await.expect(422, "seats");
-    assert!(ann.page.says("You have chosen a place for people who use a wheelchair"), "{}", ann.page.html);
+    assert!(ann.page.says("That seat is reserved for wheelchair users"), "{}", ann.page.html);
     ann.submit(&hold, &[("seats", "Stalls-A-1"), ("accessible", "true")]).await.expect(200, "seats");
     assert!(ann.page.says("data-seat=\"Stalls-A-1\""), "{}", ann.page.html);
 }

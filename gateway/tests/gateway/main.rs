@@ -10,6 +10,7 @@ mod box_office;
 mod buyers;
 mod catalogue;
 mod checkout;
+mod choosing;
 mod colleagues;
 mod compact;
 mod console;

@@ -13,7 +13,11 @@ const LIST_KEPT = 400 * 24 * 3600; // seconds
 async function keep(path, seconds) {
   const answer = await fetch(path, { headers: { accept: "text/html" } });
   if (!answer.ok || answer.redirected) return false;
-  const html = (await answer.text()).replace("data-offline hidden", "data-offline");
+  const copy = new DOMParser().parseFromString(await answer.text(), "text/html");
+  copy.querySelector("[data-offline]")?.removeAttribute("hidden");
+  // A place in a queue is long past when the copy is shown.
+  copy.querySelector("[data-turns]")?.remove();
+  const html = `<!doctype html>${copy.documentElement.outerHTML}`;
   const headers = new Headers(answer.headers);
   for (const name of ["content-length", "content-encoding", "vary"]) headers.delete(name);
   headers.set(UNTIL, String(Date.now() + seconds * 1000));

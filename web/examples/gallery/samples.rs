@@ -6,6 +6,8 @@ mod about;
 mod api;
 #[path = "box_office.rs"]
 mod box_office;
+#[path = "choosing.rs"]
+mod choosing;
 #[path = "cluster.rs"]
 mod cluster;
 #[path = "details.rs"]
@@ -143,6 +145,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     details::add_all(&mut samples);
     about::add_all(&mut samples);
     turns::add_all(&mut samples);
+    choosing::add_all(&mut samples);
     samples
 }
 

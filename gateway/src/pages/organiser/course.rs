@@ -61,7 +61,7 @@ pub(super) async fn course(
     let step = u32::try_from(step).unwrap_or(u32::MAX);
     let full_at = full_at(&sold, step, figures).map(|after| Timestamp(until.0.saturating_add(after)));
     // Beyond a day, a forecast would mean nothing.
-    let end = sale.closes_at.unwrap_or(showtime.info.starts_at).0.min(now.0 + DAY);
+    let end = sale.closes_at.unwrap_or(showtime.starts_at()).0.min(now.0 + DAY);
     let is_in_time = |at: &Timestamp| at.0 < end;
     let full_at = full_at.filter(is_in_time).map(|at| moment(at, zone));
     let mut course = Course::draw(&moment(Timestamp(from), zone), step, &sold, figures.seats, full_at);
