@@ -1,0 +1,201 @@
+//! The query [`Demand`]: goes through the orders of a showtime and then through its tickets, in as many looks as needed.
+//! Each ticket and each buyer without one is counted once, so the figures add up whatever happens between two looks.
+
+use super::Shard;
+use super::hold::count;
+use super::line::Progress;
+use super::showtime::Showtime;
+use crate::look::{Effort, cost};
+use crate::{
+    Demand, Funnel, Look, Method, OrderState, OrderView, Places, QueueState, ShardAnswer, ShowtimeId, Stage,
+    TicketNumber, Timestamp, UserId,
+};
+
+/// So many flags of tickets are read in one unit of effort.
+const FLAGS_PER_UNIT: u64 = 16;
+
+/// A count that is under way.
+#[derive(Default)]
+struct Count {
+    demand: Demand,
+    /// Places of the orders counted so far.
+    sold: u64,
+    orders_counted: usize,
+    tickets_counted: u64,
+    funnel: Funnel,
+    unclaimed: u64,
+    chose: Stage,
+    /// Whether a ticket has ordered of which no choice is recorded.
+    lacks_choices: bool,
+}
+
+/// The furthest that some orders got.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Ordered {
+    Unpaid,
+    Paying,
+    Paid,
+}
+
+impl Ordered {
+    fn of(order: &OrderView) -> Self {
+        match order.state {
+            OrderState::PendingPayment => Self::Paying,
+            OrderState::Completed => Self::Paid,
+            // Only an order that was paid loses its places.
+            _ if order.places == Places::default() => Self::Paid,
+            _ => Self::Unpaid,
+        }
+    }
+}
+
+impl Shard {
+    /// Records that something is held with a ticket.
+    pub(super) fn note_choice(&mut self, id: ShowtimeId, ticket: TicketNumber) {
+        if self.state.rules().counts_choices {
+            let chose = &mut self.showtime_mut(id).chose;
+            if chose.get(ticket.0).is_none() {
+                chose.insert(ticket.0, true);
+            }
+        }
+    }
+
+    pub(super) fn demand(&self, id: ShowtimeId) -> Look<Self> {
+        let mut count = Count::default();
+        for category in self.showtimes.get(&id).map(Showtime::category_counts).unwrap_or_default() {
+            count.demand.for_sale +=
+                [category.available, category.held, category.sold].map(u64::from).iter().sum::<u64>();
+        }
+        self.count_demand(id, count)
+    }
+
+    fn count_demand(&self, id: ShowtimeId, mut count: Count) -> Look<Self> {
+        let Some(showtime) = self.showtimes.get(&id) else { return Look::Answer(ShardAnswer::Demand(None)) };
+        let mut effort = Effort::new(&self.state.bounds);
+        let has_line = matches!(showtime.sale().method, Method::Draw | Method::Fifo);
+        loop {
+            if effort.is_spent() {
+                return Look::More(Box::new(move |shard: &Self| shard.count_demand(id, count)));
+            }
+            let number = TicketNumber(count.tickets_counted + 1);
+            if let Some(&counter) = showtime.orders.get(count.orders_counted) {
+                count.orders_counted += 1;
+                effort.spend(cost::READ);
+                if let Some(order) = self.orders.get(counter) {
+                    count.add_sale(showtime, order);
+                    if !has_line || order.ticket.is_none() {
+                        self.count_direct(showtime, order, has_line, &mut count, &mut effort);
+                    }
+                }
+            } else if let Some(progress) = showtime.line.progress(number).filter(|_| has_line) {
+                count.tickets_counted += 1;
+                effort.spend(usize::from(number.0.is_multiple_of(FLAGS_PER_UNIT)));
+                self.count_ticket(showtime, number, progress, &mut count, &mut effort);
+            } else {
+                break;
+            }
+        }
+        let [waiting, called, missed] = showtime.line.split_unclaimed(count.unclaimed);
+        let Count { mut demand, mut funnel, chose, sold, lacks_choices, .. } = count;
+        (funnel.queued.still, funnel.called.still) = (waiting, called);
+        funnel.called.gave_up += missed;
+        if self.state.rules().counts_choices && !lacks_choices {
+            funnel.chose = Some(chose);
+        } else {
+            funnel.entered.still += chose.still;
+            funnel.entered.gave_up += chose.gave_up;
+        }
+        let is_ahead = matches!(showtime.line.head.state, QueueState::Scheduled | QueueState::Prequeue);
+        demand.opened_at = demand.opened_at.or_else(|| opening(showtime, self.state.now).filter(|_| !is_ahead));
+        (demand.line, demand.sold, demand.for_sale) = (has_line.then_some(funnel), sold, demand.for_sale.max(sold));
+        Look::Answer(ShardAnswer::Demand(Some(Box::new(demand))))
+    }
+
+    /// The orders of a buyer, in order.
+    fn orders_by(&self, showtime: &Showtime, user: UserId, effort: &mut Effort) -> Vec<&OrderView> {
+        let ids = showtime.buyers.get(&user).map(|buyer| &*buyer.orders).unwrap_or_default();
+        effort.spend(cost::READ * (1 + ids.len()));
+        ids.iter().filter_map(|id| self.orders.get(id.counter())).collect()
+    }
+
+    /// Counts a buyer without a ticket, if this is their first such order.
+    fn count_direct(
+        &self,
+        showtime: &Showtime,
+        order: &OrderView,
+        has_line: bool,
+        count: &mut Count,
+        effort: &mut Effort,
+    ) {
+        let mut orders = self.orders_by(showtime, order.user, effort);
+        orders.retain(|order| !has_line || order.ticket.is_none());
+        if orders.first().is_some_and(|first| first.order == order.order) {
+            match orders.into_iter().map(Ordered::of).max() {
+                Some(Ordered::Paid) => count.demand.direct_paid += 1,
+                furthest => add(&mut count.demand.direct_unpaid, furthest == Some(Ordered::Paying)),
+            }
+        }
+    }
+
+    fn count_ticket(
+        &self,
+        showtime: &Showtime,
+        number: TicketNumber,
+        progress: Progress,
+        count: &mut Count,
+        effort: &mut Effort,
+    ) {
+        let funnel = &mut count.funnel;
+        match progress {
+            Progress::Unclaimed => count.unclaimed += 1,
+            Progress::LeftWaiting => funnel.queued.gave_up += 1,
+            Progress::LeftCalled => funnel.called.gave_up += 1,
+            Progress::Claimed { by, is_inside } => {
+                let orders = self.orders_by(showtime, by, effort).into_iter();
+                let furthest = orders.filter(|order| order.ticket == Some(number)).map(Ordered::of).max();
+                let has_chosen = showtime.chose.get(number.0).is_some();
+                effort.spend(cost::READ);
+                count.lacks_choices |= furthest.is_some() && !has_chosen;
+                match furthest {
+                    Some(Ordered::Paid) => funnel.paid += 1,
+                    Some(ordered) => add(&mut funnel.ordered, is_inside || ordered == Ordered::Paying),
+                    None if has_chosen => add(&mut count.chose, is_inside),
+                    None => add(&mut funnel.entered, is_inside),
+                }
+            }
+        }
+    }
+}
+
+impl Count {
+    /// Adds the money and the places of the next order.
+    fn add_sale(&mut self, showtime: &Showtime, order: &OrderView) {
+        let demand = &mut self.demand;
+        demand.gross = demand.gross.saturating_add(order.captured.amount);
+        demand.returned = demand.returned.saturating_add(order.refunded.amount).saturating_add(order.refund_due.amount);
+        if order.state != OrderState::Completed {
+            return;
+        }
+        let (at, places) = (order.placed_at, u64::from(count(&order.places)));
+        let opened_at = *demand.opened_at.get_or_insert_with(|| opening(showtime, at).unwrap_or(at));
+        self.sold += places;
+        for (sold, span) in demand.sold_within.iter_mut().zip(Demand::SPANS) {
+            *sold += if at < opened_at + span { places } else { 0 };
+        }
+        for (reached_at, percent) in demand.reached_at.iter_mut().zip(Demand::PERCENTS) {
+            if self.sold * 100 >= demand.for_sale * percent {
+                reached_at.get_or_insert(at);
+            }
+        }
+    }
+}
+
+/// The last opening up to this time. The record of calls begins with the first one, which may have been undone.
+fn opening(showtime: &Showtime, until: Timestamp) -> Option<Timestamp> {
+    let recorded = showtime.line.calls.as_ref().map(|calls| calls.since);
+    recorded.into_iter().chain(showtime.sale().opens_at).filter(|&at| at <= until).max()
+}
+
+fn add(stage: &mut Stage, can_go_on: bool) {
+    *if can_go_on { &mut stage.still } else { &mut stage.gave_up } += 1;
+}

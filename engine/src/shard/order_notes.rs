@@ -1,0 +1,25 @@
+//! What organisers did to an order, and why.
+
+use super::Shard;
+use crate::{OrderChanged, OrderId, OrderNote};
+
+/// The most notes of one order. The oldest make room.
+const NOTES_MAX: usize = 20;
+
+impl Shard {
+    /// Records a change of an order that the caller found.
+    pub(super) fn note_order(&mut self, order: OrderId, change: OrderChanged) {
+        if !self.state.rules().keeps_order_notes {
+            return;
+        }
+        let mut notes = self.notes.remove(order.counter()).unwrap_or_default();
+        notes.push(OrderNote { at: self.state.now, change });
+        notes.drain(..notes.len().saturating_sub(NOTES_MAX));
+        self.notes.insert(order.counter(), notes);
+    }
+
+    /// The notes of an order, the oldest first.
+    pub(super) fn order_notes(&self, order: OrderId) -> Vec<OrderNote> {
+        self.order(order).ok().and_then(|_| self.notes.get(order.counter())).cloned().unwrap_or_default()
+    }
+}
