@@ -70,6 +70,8 @@ const WORDS: [(Field, &str, &str); 7] = [
 const NAMES: &str = "nr no num number numero nummer name label letter bezeichnung";
 /// Those that say that it has what programs read.
 const IDS: &str = "id code index";
+/// The beginnings of those that say that it has a reduced price.
+const REDUCED: &str = "ermaßig ermassig ermaessig reduziert reduced concession discount reduit";
 /// Those that say nothing.
 const FILLERS: &str = "der the of in inkl incl brutto gross mwst vat eur euro chf usd gbp";
 
@@ -169,6 +171,12 @@ impl Columns {
         let halls =
             "hall saal room screen auditorium theatre theater cinema venue event show showtime screening vorstellung";
         self.0.iter().find(|column| is_in(&telling(&column.title), halls))
+    }
+
+    /// Columns with reduced prices.
+    pub(crate) fn of_reductions(&self) -> impl Iterator<Item = &Column> {
+        let is_reduced = |word: &str| word == "erm" || REDUCED.split(' ').any(|stem| word.starts_with(stem));
+        self.0.iter().filter(move |column| column.field.is_none() && plain(&column.title).split(' ').any(is_reduced))
     }
 
     /// Columns for a field that another one fits better.

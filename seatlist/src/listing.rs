@@ -116,6 +116,11 @@ impl Listing {
         if !others.is_empty() {
             self.warn_of_file(&format!("these columns are not read: {}", others.join(", ")));
         }
+        for title in self.columns.of_reductions().map(|column| column.title.clone()).collect::<Vec<_>>() {
+            self.warn_of_file(&format!(
+                "the prices under “{title}” are not used: every seat is sold at its full price"
+            ));
+        }
         if self.columns.at(Field::Section).is_none() {
             let seat = self.columns.at(Field::Seat).map(|column| plain(&column.title)).unwrap_or_default();
             let is_german = seat.trim_start().starts_with(['p', 's']) && !seat.trim_start().starts_with("se");
@@ -305,6 +310,14 @@ impl Listing {
         if let Some(count) = places::standing(&seat) {
             return Some((Field::Seat, count.to_owned()));
         }
+        // Without a row, `1-3000` of a category for standing says how many, not which.
+        let is_called_standing =
+            [Field::Category, Field::Section].iter().any(|&it| places::is_standing(&self.text(line, it)));
+        let last = seat.split_once(['-', '–']).filter(|(first, _)| first.trim() == "1").map(|(_, last)| last.trim());
+        let lacks_row = row.is_empty() && self.rows.is_empty() && self.columns.at(Field::Row).is_some();
+        if let Some(count) = last.filter(|_| is_called_standing && lacks_row) {
+            return Some((Field::Seat, count.to_owned()));
+        }
         let is_of_standing = self.columns.at(Field::Capacity).is_some_and(|column| places::is_standing(&column.title));
         let has_no_seat = places::is_standing(&seat)
             || seat.is_empty() && (is_of_standing || row.is_empty() || places::is_standing(&row));
@@ -406,10 +419,14 @@ impl Listing {
                 self.remarks.note_name(title, name, seats.clone());
             }
         }
+        let is_reduced_price = |at, text: &str| {
+            text.contains(|letter: char| letter.is_ascii_digit()) && self.columns.of_reductions().any(|it| it.at == at)
+        };
         for (at, cell) in line.filled() {
             let (title, text, seats) = (self.title_of(at), cell.text(), seats.clone());
             match self.columns.titled(at).map(|column| column.field) {
                 None => self.remarks.note_aside(&format!("column {title}"), &text, seats),
+                Some(None) if is_reduced_price(at, &text) => {}
                 Some(None) => self.remarks.note(&title, &text, seats),
                 Some(Some(field)) if self.columns.at(field).is_some_and(|best| best.at != at) => {
                     self.remarks.note_name(&title, &text, seats)

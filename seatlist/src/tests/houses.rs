@@ -294,3 +294,38 @@ fn a_remark_in_the_place_of_a_name_makes_no_new_seat_or_section() {
     "#]],
     );
 }
+
+#[test]
+fn reduced_prices_keep_no_seat_back_and_staff_seats_are_not_sold() {
+    check(
+        "Block;Reihe;Platz;Preis;Ermäßigt;Bemerkung\nP;1;1-2;39,00;19,50;\nP;1;3;39,00;19,50;Intendanz\n\
+         P;1;4;39,00;;Feuerwehr\nP;2;1-4;29,00;14,50;\nP;2;5;29,00;;Arzt\nP;2;6;29,00;;Regie\nP;2;7;29,00;;press\n",
+        expect![[r#"
+            Seat list
+            P | 1 | 1=39.00 2=39.00 3!32=39.00 4!32=39.00
+            P | 2 | 1=29.00 2=29.00 3=29.00 4=29.00 5!32=29.00 6!32=29.00 7!32=29.00
+            39.00 costs 39.00
+            29.00 costs 29.00
+            warning the file: the prices under “Ermäßigt” are not used: every seat is sold at its full price
+            warning question 1: “Intendanz” under “Bemerkung” is not understood; kept back: P 1 3
+            warning question 2: “Feuerwehr” under “Bemerkung” is not understood; kept back: P 1 4
+            warning question 3: “Arzt” under “Bemerkung” is not understood; kept back: P 2 5
+            warning question 4: “Regie” under “Bemerkung” is not understood; kept back: P 2 6
+        "#]],
+    );
+}
+
+#[test]
+fn a_span_without_a_row_is_an_area_if_it_is_called_standing() {
+    check(
+        "Block;Reihe;Platz;Kategorie;Preis\nRang;1;1-2;A;89,00\nWiese;;1-3000;Stehplatz;65,00\nLoge;;1-2;A;89,00\n",
+        expect![[r#"
+            Seat list
+            Rang | 1 | 1=A 2=A
+            3000 stand in Wiese
+            A costs 89.00
+            Stehplatz costs 65.00
+            problem line 4, column Reihe: the seat has no row
+        "#]],
+    );
+}
