@@ -21,6 +21,20 @@ for (const [field, way] of [["#file", "file"], ["#seats", "made"], ["#rows", "ma
   });
 }
 
+// Another field for a date, without asking the server.
+one("button[name=add]")?.addEventListener("click", (event) => {
+  const fields = all("[data-date]");
+  const last = fields.at(-1);
+  const field = /** @type {HTMLElement | undefined} */ (last?.cloneNode(true));
+  const [label, input] = [field?.querySelector("label"), field?.querySelector("input")];
+  if (!last || !field || !label || !input) return;
+  event.preventDefault();
+  label.htmlFor = input.id = `date-${fields.length + 1}`;
+  input.value = "";
+  last.after(field);
+  input.focus();
+});
+
 const currency = /** @type {HTMLSelectElement | null} */ (one("select#currency"));
 const prices = /** @type {HTMLInputElement[]} */ (all("input[data-seats]"));
 

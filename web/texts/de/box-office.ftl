@@ -1,70 +1,85 @@
 ## Bestellungen eines Hauses
 
 office-orders = Bestellungen
-office-q = Name, E-Mail, Bestellung oder Platz wie Parkett 7 12
+office-q = Name, E-Mail, Bestellnummer oder Platz (Parkett 7 12)
 office-all-shows = Alle Vorstellungen
-office-state = Stand
-office-any-state = Jeder
+office-state = Status
+office-any-state = Alle
 office-state-completed = Bezahlt
 office-state-pendingPayment = Noch nicht bezahlt
-office-state-refundDue = Geld geht zurück
-office-state-refunded = Geld zurückgegeben
+office-state-refundDue = Erstattung läuft
+office-state-refunded = Erstattet
 office-state-canceled = Storniert
 office-state-expired = Nicht rechtzeitig bezahlt
-office-buyer = Käufer
+office-buyer = Name
 office-seats = Plätze
 office-placed = Bestellt
 office-total = Summe
 office-tick = Auswahl
-office-tick-one = Die Bestellung von { $email } auswählen
+office-tick-one = Bestellung von { $email } auswählen
+office-tick-all = Alle auf dieser Seite auswählen
+office-tick-none = Auswahl aufheben
+office-ticked-before = { $count ->
+    [one] { $count } Bestellung ist auf vorherigen Seiten ausgewählt.
+   *[other] { $count } Bestellungen sind auf vorherigen Seiten ausgewählt.
+}
+office-ticked-full = Mehr lässt sich nicht auf einmal erstatten. Erstatten Sie zuerst diese Bestellungen, danach die übrigen.
 office-more-rows = { $count ->
     [one] und { $count } weitere Reihe
    *[other] und { $count } weitere Reihen
 }
-office-none = Keine Bestellung passt
-office-none-why = Ein Teil des Namens oder der Adresse genügt, auch klein geschrieben und ohne Akzente. Ein Platz wird gefunden, wie man ihn nennt: Parkett H 7.
-office-several = Alle ausgewählten zurückgeben
-office-several-lost = Ihre Karten gelten sofort nicht mehr, und ihre Plätze kommen wieder in den Verkauf.
-office-several-button = Ihr ganzes Geld zurückgeben
-office-outcomes = Was aus den ausgewählten Bestellungen wurde
-office-outcome-done = das Geld geht zurück
-office-outcome-over = nichts wurde geändert: Das Geld war schon zurückgegeben
-office-outcome-unknown = keine Antwort: Bitte sehen Sie nach, bevor Sie es noch einmal versuchen
-office-outcome-other = nichts wurde geändert
+office-none = Keine Bestellung gefunden
+office-none-why = Ein Teil des Namens oder der E-Mail-Adresse genügt; Großschreibung und Akzente spielen keine Rolle. Einen Platz suchen Sie so: Parkett 7 12.
+office-several = Ausgewählte Bestellungen erstatten
+office-several-lost = Die Karten werden sofort ungültig, und die Plätze kommen wieder in den Verkauf.
+office-several-button = Vollständig erstatten
+office-outcomes = Ergebnis für die ausgewählten Bestellungen
+office-outcome-done = wird erstattet
+office-outcome-over = war schon erstattet, nichts geändert
+office-outcome-unknown = keine Antwort: Bitte prüfen Sie die Bestellung, bevor Sie es erneut versuchen
+office-outcome-other = nicht erstattet
 
 ## Eine Bestellung
 
 office-paid = Bezahlt
 office-to_pay = Noch nicht bezahlt
-office-part_back = Bezahlt, ein Teil zurückgegeben
-office-refunding = Geld geht zurück
-office-refunded = Geld zurückgegeben
+office-part_back = Teilweise erstattet
+office-refunding = Erstattung läuft
+office-refunded = Erstattet
+office-refunded-before = Seit Sie diese Bestellung geöffnet haben, wurde bereits etwas erstattet.
+office-refunded-before-next = Nichts wurde doppelt erstattet. Unten sehen Sie, was erstattet wurde und was übrig ist.
 office-canceled = Storniert
 office-expired = Nicht rechtzeitig bezahlt
 office-all-orders = Alle Bestellungen dieser Vorstellung
 office-number = Bestellnummer { $number }
-office-did-refund = Das Geld geht zurück.
-office-did-address = Die Bestellung ist geändert.
-office-left = { $left } von { $total } sind übrig
-office-back = Geld zurückgeben
-office-how-many = Plätze in { $area }, die zurückgehen, von { $quantity }
-office-keep = Der Käufer behält die Plätze
-office-reason = Warum?
-office-back-ticked = Ausgewähltes zurückgeben
-office-back-all = Alles zurückgeben, { $amount }
-office-back-lost = Wenn der Käufer sie nicht behält, gelten die Karten sofort nicht mehr, und die Plätze kommen wieder in den Verkauf.
-office-has = Was diese Bestellung hat
-office-has-nothing = Keine Plätze mehr.
-office-happened = Was geschehen ist
-office-fact-came_in = Von Platz { $place } der Schlange hereingekommen
+office-did-refund = Die Erstattung ist veranlasst.
+office-did-address = Die Bestellung wurde geändert.
+office-left = { $left } von { $total } verbleiben
+office-back = Erstatten
+office-how-many = { $area }: zu erstattende Karten, von { $quantity }
+office-keep = Geld erstatten, Karten bleiben gültig
+office-reason = Grund
+office-reason-hint = Erscheint im Verlauf der Bestellung.
+office-back-ticked = Auswahl erstatten
+office-back-all = Alles erstatten, { $amount }
+office-back-lost = Sofern sie nicht gültig bleiben sollen, werden erstattete Karten sofort ungültig, und die Plätze kommen wieder in den Verkauf.
+office-has = Karten
+office-has-nothing = Diese Bestellung enthält keine Karten mehr.
+office-happened = Verlauf
+office-fact-came_in = Nummer { $place } in der Warteschlange
 office-fact-ordered = Bestellt
-office-fact-ordered_via = Bestellt über { $channel }
+office-fact-ordered_via = Bestellt aus dem Kontingent { $channel }
 office-fact-paid = { $amount } bezahlt
-office-fact-declined = Eine Zahlung von { $amount } ist gescheitert
-office-fact-went_back = { $amount } zurückgegeben
-office-fact-came_back = { $amount } ließen sich nicht zurückgeben; es wird wieder versucht
-office-fact-due = { $amount } gehen zurück
-office-fact-returned = Zurückgenommen: { $places }
+office-fact-declined = Eine Zahlung über { $amount } ist fehlgeschlagen
+office-fact-went_back = { $amount } erstattet
+office-fact-came_back = Eine Erstattung über { $amount } ist fehlgeschlagen und wird wiederholt
+office-fact-due = Erstattung über { $amount } läuft
+office-fact-returned = Stornierte Karten: { $places }
+office-note-refunded = Erstattung über { $amount } veranlasst
+office-note-reason = Grund: { $reason }
+office-note-readdressed = E-Mail-Adresse geändert, vorher { $before }
+office-note-renamed = Name geändert, vorher { $before }
+office-note-named = Name ergänzt
 office-fact-canceled = Storniert
 office-fact-expired = Nicht rechtzeitig bezahlt
 office-link = Die Karten auf einem anderen Gerät
@@ -73,18 +88,18 @@ office-link-copy = Link zu den Karten
 office-link-secret = Schicken Sie ihn nur dem Käufer: Er öffnet alles, was dieser für die Vorstellung hat. Er gilt bis { $when }.
 office-copy = Link kopieren
 office-copied = Der Link ist kopiert
-office-address = Anderer Name, andere Adresse
+office-address = Name oder E-Mail ändern
 office-email = E-Mail
-office-address-change = Bestellung ändern
+office-address-change = Änderungen speichern
 
 ## Bevor Geld zurückgeht
 
-refund-title = Dieses Geld zurückgeben?
-refund-nothing = nichts kann zurückgehen
-refund-final = Zurückgegebenes Geld lässt sich nicht wieder holen.
-refund-kept = Der Käufer behält die Plätze.
-refund-yes = Geld zurückgeben
-refund-no = Zurück, nichts ändern
+refund-title = Erstattung bestätigen
+refund-nothing = nichts zu erstatten
+refund-final = Eine Erstattung lässt sich nicht rückgängig machen.
+refund-kept = Die Karten bleiben gültig.
+refund-yes = Jetzt erstatten
+refund-no = Zurück
 
 ## Karten, die von einem anderen Gerät kommen
 

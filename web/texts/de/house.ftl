@@ -1,117 +1,130 @@
 ## Anmelden
 
 sign-in = Anmelden
-sign-in-head = Ihr Haus verwalten
-sign-in-lead = Mit diesem Link melden Sie sich einmal an, auf diesem Gerät.
-sign-in-over = Dieser Link wurde schon benutzt oder ist abgelaufen
-sign-in-how = Fragen Sie, wer die Server betreibt, nach einem Link. Dieser Befehl zeigt einen:
+sign-in-head = Anmelden
+sign-in-lead = Mit diesem Link melden Sie sich auf diesem Gerät an. Er gilt nur einmal.
+sign-in-over = Dieser Link ist abgelaufen oder wurde schon benutzt
+sign-in-how = Einen Anmeldelink bekommen Sie von Ihrer Administration. Dieser Befehl erstellt ihn:
 
-## Die Abende eines Hauses
+## Die Vorstellungen eines Veranstalters
 
-org-evenings = Abende
-org-as-buyer = Was Käufer sehen
+org-evenings = Vorstellungen
+org-as-buyer = Shop
 org-sign-out = Abmelden
-org-which = Welche Abende
+org-which = Welche Vorstellungen
 org-coming = Kommende
 org-past = Vergangene
-org-none = Es ist noch nichts geplant.
-org-none-past = Es gab noch keine Abende.
+org-none = Noch ist keine Vorstellung geplant.
+org-none-past = Es gibt keine vergangenen Vorstellungen.
 org-show = Vorstellung
 org-sale = Verkauf
 org-sold = Verkauft
-org-of = Von
+org-of = Plätze
 org-paid = Bezahlt
-org-silent = Die Server nennen gerade keine Zahlen. Sie werden wieder gefragt.
-org-soon = Noch nicht offen
-org-opens = Öffnet { $when }
+org-silent = Die Zahlen sind gerade nicht verfügbar. Wir versuchen es weiter.
+org-soon = Noch nicht im Verkauf
+org-opens = Verkauf ab { $when }
 org-selling = Im Verkauf
 org-selling-waiting = Im Verkauf, { $count ->
-    [one] { $count } Mensch wartet
-   *[other] { $count } Menschen warten
+    [one] { $count } Person wartet
+   *[other] { $count } Personen warten
 }
-org-paused = Angehalten
+org-paused = Pausiert
 org-sold_out = Ausverkauft
-org-closed = Beendet
+org-closed = Verkauf beendet
 
-## Ein Abend im Verkauf
+## Eine Vorstellung im Verkauf
 
 org-live = Live
 org-seats-sold = Verkaufte Plätze
-org-seats-of = von { $seats }, { $held } werden gerade gekauft
+org-seats-of = von { $seats }, { $held } im Warenkorb
 org-orders = { $count ->
     [one] { $count } Bestellung
    *[other] { $count } Bestellungen
 }
-org-waiting = Es warten
-org-gave-up = { $count } haben ihren Platz aufgegeben
-org-let-in = Eingelassen
-org-let-in-max = letzte Minute, höchstens { $max }
-org-let-in-course = { $count } Leute kamen in der letzten Minute hinein, von höchstens { $max }
-org-limit = { $max }: Ihre Grenze
-org-inside = Jetzt drinnen
-org-inside-max = von { $max } zugleich
-org-full-at = Ausverkauft etwa um
-org-full-pace = wenn es so weitergeht
-org-full = { $seats }: das Haus ist voll
+org-waiting = In der Warteschlange
+org-gave-up = { $count ->
+    [one] { $count } hat den Platz aufgegeben
+   *[other] { $count } haben ihren Platz aufgegeben
+}
+org-let-in = Zugelassen
+org-let-in-max = letzte Minute, Limit { $max }
+org-let-in-course = In der letzten Minute zugelassen: { $count }. Ihr Limit ist { $max }.
+org-limit = { $max }: Ihr Limit
+org-inside = Wählen gerade
+org-inside-max = Limit { $max }
+org-full-at = Ausverkauft gegen
+org-full-pace = bei diesem Tempo
+org-full = { $seats }: ausverkauft
 org-course = { $sold } von { $seats } verkauft
-org-house-now = Das Haus jetzt
+org-house-now = Saalplan live
+org-area = { $taken } verkauft oder im Warenkorb, { $free } frei, { $held } gesperrt
 org-is-sold = verkauft
-org-is-held = wird gekauft
+org-is-held = im Warenkorb
 org-is-free = frei
-org-is-blocked = zurückgehalten
-org-line = Die Schlange
-org-open = Verkauf jetzt öffnen
-org-open-hint = Die Leute kommen sofort hinein, was immer geplant war. Sie können es zurücknehmen: Dann wartet der Verkauf wieder auf seine Zeit. Wer drinnen ist und nicht bezahlt hat, gibt die Plätze zurück und kommt dann zuerst an die Reihe.
-org-open-final = Die Schlange wird ausgelost, und die Leute kommen sofort hinein, was immer geplant war. Eine Auslosung gilt: Das lässt sich nicht zurücknehmen.
-org-open-announced = Die Schlange wird ausgelost, wie allen gesagt wurde: { $when }. Würde früher ausgelost, kämen alle zu spät, die sich auf diese Zeit verlassen.
-org-open-move = Die Zeit ändern
-org-wait = Doch bis { $when } warten
-org-wait-hint = Wartet der Verkauf wieder auf seine Zeit, gibt seine Plätze zurück, wer eingelassen ist und nicht bezahlt hat, und kommt dann zuerst an die Reihe. Die anderen behalten ihre Plätze in der Schlange.
-org-wait-hint-sale = Wartet der Verkauf wieder auf seine Zeit, kann noch bezahlen, wer schon Plätze genommen hat.
+org-is-blocked = gesperrt
+org-line = Warteschlange
+org-open = Verkauf jetzt starten
+org-open-hint = Der Verkauf startet sofort, vor der geplanten Zeit. Sie können das rückgängig machen: Unbezahlte Plätze werden dann wieder frei, und wer sie hatte, ist beim Verkaufsstart zuerst dran.
+org-open-final = Die Reihenfolge wird sofort ausgelost, und der Verkauf startet. Eine Auslosung lässt sich nicht rückgängig machen.
+org-open-announced = Ausgelost wird wie angekündigt: { $when }. Bei einer früheren Auslosung kämen alle zu spät, die sich auf diese Zeit verlassen.
+org-open-move = Zeit ändern
+org-wait = Vorzeitigen Start zurücknehmen
+org-wait-until = Der Verkauf startet dann wie geplant: { $when }.
+org-wait-hint = Wenn Sie den Start zurücknehmen, werden unbezahlte Plätze frei, und wer sie hatte, ist später zuerst dran. Alle anderen behalten ihren Platz in der Warteschlange.
+org-wait-hint-sale = Wenn Sie den Start zurücknehmen, können Plätze im Warenkorb noch bezahlt werden.
 org-open-again = Verkauf wieder öffnen
-org-pause = Schlange anhalten
+org-pause = Warteschlange anhalten
 org-pause-sale = Verkauf anhalten
-org-resume = Wieder einlassen
-org-resume-sale = Weiter verkaufen
-org-pause-hint = Ist die Schlange angehalten, verliert niemand einen Platz, und wer drinnen ist, kauft weiter.
+org-resume = Warteschlange fortsetzen
+org-resume-sale = Verkauf fortsetzen
+org-pause-hint = Während einer Pause verliert niemand seinen Platz. Wer schon wählt, kann weiter kaufen.
 org-close = Verkauf beenden
-org-close-soon = Dann öffnet er nicht zu seiner Zeit, und Käufer lesen, dass er beendet ist.
-org-close-now = Vor der Öffnung beenden
-org-rate = Einlass in der Minute
-org-inside-at-once = Zugleich drinnen
-org-set-pace = Beides setzen
-org-tell = Allen in der Schlange etwas sagen
+org-close-soon = Der Verkauf startet dann nicht und wird im Shop als beendet angezeigt.
+org-close-now = Vor dem Start beenden
+org-rate = Pro Minute zulassen
+org-rate-chart = Zugelassen pro Minute
+org-inside-at-once = Gleichzeitig in der Platzwahl
+org-set-pace = Limits speichern
+org-tell = Nachricht an die Wartenden
 org-message = Ihre Nachricht
-org-show-it = Anzeigen
-org-see-as-buyer = Diesen Abend sehen, wie Käufer ihn sehen
-org-published = Der Verkauf ist angelegt.
-org-published-next = Käufer finden ihn jetzt, und er öffnet von selbst zu seiner Zeit.
-org-published-open = Käufer finden ihn jetzt, und er ist offen.
-org-replaced = Ein anderer Verkauf ist an seine Stelle getreten.
+org-show-it = Nachricht anzeigen
+org-see-as-buyer = Diese Vorstellung im Shop ansehen
+org-published = Ihre Vorstellung ist veröffentlicht.
+org-published-next = Sie steht jetzt im Shop, und der Verkauf startet automatisch.
+org-published-open = Sie steht jetzt im Shop, und der Verkauf läuft.
+org-replaced = Dieser Verkauf wurde ersetzt.
 org-replaced-next = Hier verkaufte Karten bleiben gültig, und ihre Plätze werden nicht noch einmal verkauft.
 org-replaced-see = Zum neuen Verkauf
 org-replaced-for-good = Dieser Verkauf ist endgültig beendet.
-org-did-pause = Die Schlange ist angehalten.
+org-did-pause = Die Warteschlange ist angehalten.
 org-did-pause-sale = Der Verkauf ist angehalten.
-org-did-resume = Es wird wieder eingelassen.
-org-did-resume-sale = Es wird wieder verkauft.
-org-did-open = Der Verkauf ist offen.
+org-did-resume = Die Warteschlange läuft wieder.
+org-did-resume-sale = Der Verkauf läuft wieder.
+org-did-open = Der Verkauf läuft.
 org-did-close = Der Verkauf ist beendet.
-org-did-wait = Der Verkauf wartet wieder auf seine Zeit.
-org-did-pace = Jetzt { $rate } in der Minute, { $inside } zugleich drinnen.
-org-did-message = Alle in der Schlange lesen Ihre Nachricht.
+org-did-wait = Der Verkauf startet wie geplant.
+org-did-pace = Jetzt { $rate } pro Minute und { $inside } gleichzeitig.
+org-did-message = Alle Wartenden sehen Ihre Nachricht.
 org-undo = Rückgängig
 
 ## Spätere Änderungen eines Verkaufs
 
-terms-done = Geändert. So wird von jetzt an verkauft.
+terms-done = Ihre Änderungen sind gespeichert.
+terms-done-all = Die Limits gelten jetzt für alle kommenden Termine.
+terms-all = { $count ->
+    [one] Diese Limits auch für den anderen kommenden Termin übernehmen
+   *[other] Diese Limits auch für die { $count } anderen kommenden Termine übernehmen
+}
+terms-failed = Für diese Termine konnten wir die neuen Limits nicht bestätigen:
+terms-failed-next = Alle anderen Termine sind gespeichert. Speichern Sie erneut, um es noch einmal zu versuchen.
 terms-fixed = Das lässt sich nicht mehr ändern.
-terms-opens-hint = Leer gelassen: wenn Sie ihn von Hand öffnen. Rückt die Öffnung, rückt die Zeit mit, ab der man sich anstellen kann.
-terms-each-hint = Wer schon Plätze hat, behält sie, und die Zeit, die versprochen war.
-terms-choose = Minuten, um Plätze zu wählen
-terms-save = Verkauf ändern
-terms-addresses = Die Obergrenze je E-Mail-Adresse
-terms-addresses-off = Die Obergrenze für eine Person gilt je Konto und je Browser. Wer mehrere benutzt, kann mit einer E-Mail-Adresse mehr kaufen.
-terms-addresses-on = Die Obergrenze für eine Person gilt auch für alle Bestellungen mit einer E-Mail-Adresse zusammen.
-terms-addresses-count = Auch nach E-Mail-Adressen zählen
-terms-addresses-ignore = Nicht nach E-Mail-Adressen zählen
+terms-opens-hint = Leer lassen, um den Verkauf selbst zu starten. Verschieben Sie den Start, öffnet auch die Warteschlange entsprechend früher oder später.
+terms-each-hint = Wer schon Plätze hat, behält sie und auch die zugesagte Zeit.
+terms-choose = Minuten für die Platzwahl
+terms-save = Änderungen speichern
+terms-addresses = Limit pro E-Mail-Adresse
+terms-addresses-off = Das Platzlimit gilt pro Konto und Browser. Wer mehrere benutzt, kann mit derselben E-Mail-Adresse mehr kaufen.
+terms-addresses-on = Das Platzlimit gilt auch für alle Bestellungen mit derselben E-Mail-Adresse zusammen.
+terms-addresses-count = Auch pro E-Mail-Adresse begrenzen
+terms-addresses-ignore = Nicht mehr pro E-Mail-Adresse begrenzen

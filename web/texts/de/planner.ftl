@@ -2,228 +2,229 @@
 
 plan-new = Neuer Verkauf
 plan-show = Vorstellung
-plan-house = Haus
+plan-house = Saal
 plan-prices = Preise
 plan-schedule = Zeiten
-plan-limits = Grenzen
+plan-limits = Limits
 plan-review = Prüfen
-plan-saved = Als Entwurf gespeichert: { $when }
+plan-saved = Entwurf gespeichert: { $when }
 plan-back = Zurück
-plan-later = Später
+plan-later = Speichern und schließen
 plan-wrong = { $count ->
-    [one] Ein Feld braucht noch einen Blick
-   *[other] { $count } Felder brauchen noch einen Blick
+    [one] Bitte prüfen Sie 1 Feld
+   *[other] Bitte prüfen Sie { $count } Felder
 }
-plan-wrong-next = Von dieser Seite ist noch nichts gespeichert. Was nicht stimmt, steht am jeweiligen Feld.
-wrong-needed = Das wird gebraucht.
-wrong-text = Das ist zu lang oder enthält Zeichen, die niemand lesen kann.
-wrong-number = Das muss eine ganze Zahl sein, und nicht zu groß.
-wrong-price = Das ist kein Preis. Schreiben Sie ihn wie 72 oder 72,50.
-wrong-currency = Das ist eine andere Währung als die oben gewählte. Schreiben Sie nur die Zahl, oder wählen Sie die andere Währung.
-wrong-time = Das ist kein Datum mit Uhrzeit.
-wrong-passed = Das ist schon vorbei.
-wrong-twice = Diese Zeit gibt es zweimal, weil in der Nacht die Uhr zurückgestellt wird. Welche ist es?
+plan-wrong-next = Diese Seite ist noch nicht gespeichert. Die betroffenen Felder sind unten markiert.
+wrong-needed = Bitte füllen Sie dieses Feld aus.
+wrong-text = Der Text ist zu lang oder enthält Zeichen, die sich nicht anzeigen lassen.
+wrong-number = Geben Sie eine ganze Zahl ein, die nicht zu groß ist.
+wrong-price = Geben Sie einen Preis wie 72 oder 72,50 ein.
+wrong-currency = Das ist nicht die oben gewählte Währung. Geben Sie nur die Zahl ein oder ändern Sie die Währung.
+wrong-time = Geben Sie Datum und Uhrzeit ein.
+wrong-passed = Das liegt in der Vergangenheit.
+wrong-twice = Diese Uhrzeit gibt es zweimal, weil in dieser Nacht die Uhren zurückgestellt werden. Welche meinen Sie?
 wrong-skipped = Diese Uhrzeit gibt es nicht: In dieser Nacht werden die Uhren vorgestellt.
 plan-first-time = Die erste
 plan-second-time = Die zweite, eine Stunde später
-wrong-order = Erst stellt man sich an, dann öffnet der Verkauf, dann endet er.
-wrong-late = Dann hat die Vorstellung schon begonnen. Der Verkauf öffnet vorher: Ändern Sie diese Zeit oder den Termin der Vorstellung.
-wrong-file = Aus dieser Datei wird noch kein Haus. Was zu ändern ist, steht oben.
+wrong-order = Zuerst muss die Warteschlange öffnen, dann der Verkauf starten und danach enden.
+wrong-late = Der Verkauf muss vor der Vorstellung starten. Ändern Sie diese Zeit oder den Termin.
+wrong-file = Aus dieser Datei lässt sich noch kein Saalplan erstellen. Die Fehler stehen oben.
 
-plan-theirs = Seit Sie diese Seite geöffnet haben, hat jemand diesen Entwurf gespeichert
-plan-theirs-next = Von Ihnen ist nichts verloren, und nichts davon wurde überschrieben. Sehen Sie diese Seite noch einmal an, dann geht es weiter.
-seen-theirs = Seit Sie diese Seite geöffnet haben, hat jemand hier etwas geändert
+plan-theirs = Jemand anderes hat diesen Entwurf inzwischen gespeichert
+plan-theirs-next = Ihre Eingaben sind noch da, und nichts wurde überschrieben. Prüfen Sie die Seite und speichern Sie erneut.
+seen-theirs = Jemand anderes hat hier inzwischen etwas geändert
 
 plan-show-head = Was wird gespielt?
 plan-title = Titel
-plan-category = Art
-plan-category-hint = Etwa Theater, Konzert oder Spiel. Danach suchen Käufer.
+plan-category = Sparte
+plan-category-hint = Zum Beispiel Theater, Konzert oder Sport. Im Shop lässt sich danach filtern.
 plan-city = Stadt
-plan-description = Was Käufer wissen sollten
-plan-known = Das ist ein weiterer Abend von { $title }.
+plan-description = Beschreibung
+plan-known = Sie fügen Termine zu { $title } hinzu.
 plan-when = Wann beginnt die Vorstellung?
-plan-when-hint = Nach der Uhr des Hauses. Wann der Verkauf öffnet, kommt später. Aus jedem Termin wird ein eigener Abend, und alle kommen zusammen in den Verkauf.
+plan-when-hint = Es gilt die Ortszeit des Saals. Jeder Termin wird einzeln verkauft, und alle starten gemeinsam. Den Verkaufsstart legen Sie später fest.
 plan-date = Datum und Uhrzeit
-plan-another-date = Ein weiterer Termin, falls es einen gibt
-plan-next-house = Weiter: Haus
+plan-another-date = Weiterer Termin (optional)
+plan-add-date = Termin hinzufügen
+plan-next-house = Weiter: Saal
 
 plan-house-head = Wo wird gespielt?
-plan-is-it = Ist das Ihr Haus?
-plan-drawing = Das Haus von oben, jeder Platz in der Farbe seiner Preisgruppe
-plan-marked = Markiert: Plätze zum Ansehen
+plan-is-it = Ist das Ihr Saalplan?
+plan-drawing = Saalplan, jeder Platz in der Farbe seiner Preisgruppe
+plan-marked = Bitte prüfen Sie die markierten Plätze
 plan-seats = { $count ->
     [one] { $count } Platz
    *[other] { $count } Plätze
 }
-plan-part = Teil
+plan-part = Bereich
 plan-rows = Reihen
 plan-seats-of = Plätze
 plan-wheelchairs = { $count ->
-    [one] { $count } Platz für einen Rollstuhl
-   *[other] { $count } Plätze für Rollstühle
+    [one] { $count } Rollstuhlplatz
+   *[other] { $count } Rollstuhlplätze
 }
 plan-restricted = { $count ->
-    [one] { $count } Platz sieht nur einen Teil der Bühne
-   *[other] { $count } Plätze sehen nur einen Teil der Bühne
+    [one] { $count } Platz mit eingeschränkter Sicht
+   *[other] { $count } Plätze mit eingeschränkter Sicht
 }
 plan-kept-back = { $count ->
-    [one] { $count } Platz wird nicht verkauft
-   *[other] { $count } Plätze werden nicht verkauft
+    [one] { $count } Platz ist gesperrt
+   *[other] { $count } Plätze sind gesperrt
 }
-plan-notes = Wie die Datei gelesen wurde
-plan-mend = Was in der Datei zu ändern ist
-plan-other-house = Ein anderes Haus nehmen
-plan-from-file = Ein Haus aus einer Datei
-plan-from-file-hint = Ein Saalplan (JSON) oder die Platzliste Ihrer Kasse (XLSX oder CSV)
+plan-notes = Hinweise zur Datei
+plan-mend = Fehler in der Datei
+plan-other-house = Anderen Saalplan verwenden
+plan-from-file = Saalplan hochladen
+plan-from-file-hint = Die Platzliste Ihrer Kasse (XLSX oder CSV) oder ein Saalplan (JSON). Für einen Stehbereich schreiben Sie „3000 Stehplätze“ in die Spalte „Platz“.
 plan-file = Datei
-plan-namesake = Nr. { $number } dieses Namens, das älteste zuerst
-plan-made = Ein neues Haus, mit Reihen oder Stehplätzen
-plan-made-hint = Sagen Sie, wie viele Plätze es gibt. Ohne Zahl der Reihen werden so viele gezeichnet, wie gut aussehen.
+plan-namesake = Nr. { $number } mit diesem Namen, ältester zuerst
+plan-made = Einfachen Saalplan anlegen, mit Sitz- oder Stehplätzen
+plan-made-hint = Geben Sie die Zahl der Sitzplätze, der Stehplätze oder beides ein. Lassen Sie die Reihen leer, teilen wir sie passend ein.
 plan-standing = Stehplätze
-plan-ask-head = Was meint Ihre Datei?
-plan-ask-lead = Sie sagt über Plätze etwas, das wir nicht verstehen. Bitte entscheiden Sie, damit kein Platz verkauft wird, der schon jemandem gehört.
-plan-ask = Was geschieht mit diesen Plätzen?
-plan-answer-keepback = Zurückhalten
-plan-answer-sell = Verkaufen wie alle anderen
+plan-ask-head = Wir haben Fragen zu Ihrer Datei
+plan-ask-lead = Sie enthält Bemerkungen zu Plätzen, die wir nicht verstehen. Bitte entscheiden Sie, damit kein vergebener Platz in den Verkauf kommt.
+plan-ask = Was soll mit diesen Plätzen geschehen?
+plan-answer-keepback = Sperren: nicht verkaufen
+plan-answer-sell = Normal verkaufen
 plan-answer-wheelchair = Als Rollstuhlplätze verkaufen
 plan-answer-companion = Als Begleitplätze verkaufen
-plan-answer-restrictedview = Verkaufen, mit eingeschränkter Sicht
-plan-new-house = Zu einem neuen Haus
-plan-new-house-hint = Nur für ein Haus aus einer Datei oder in Reihen
+plan-answer-restrictedview = Mit eingeschränkter Sicht verkaufen
+plan-new-house = Angaben zum neuen Saal
+plan-new-house-hint = Nur nötig, wenn Sie einen Saalplan hochladen oder anlegen
 plan-hall = Saal
-plan-house-name = Sein Name
-plan-zone = Seine Zeitzone
+plan-house-name = Name des Saals
+plan-zone = Zeitzone
 plan-zone-none = Bitte wählen
-plan-see-house = Das Haus ansehen
+plan-see-house = Saalplan ansehen
 plan-next-prices = Weiter: Preise
 
-plan-prices-head = Was kostet ein Platz?
+plan-prices-head = Was kosten die Karten?
 plan-currency = Währung
 plan-group = Preisgruppe
-plan-price = Preis mit allen Gebühren
-plan-price-of = Preis von { $name }
+plan-price = Preis inklusive Gebühren
+plan-price-of = Preis für { $name }
 plan-no-price = noch kein Preis
 plan-unpriced = { $count ->
     [one] { $names } hat noch keinen Preis
    *[other] { $names } haben noch keinen Preis
 }
-plan-unpriced-next = Nichts kommt in den Verkauf, bevor jede Gruppe einen hat. Ein Preis von 0 ist frei.
-plan-unpriced-later = Später sagen
-plan-if-sold = Wenn alle verkauft sind
-plan-full-house = Volles Haus
-plan-buyers-see = Was Käufer sehen
-plan-buyers-see-price = Denselben Preis in der Schlange, auf dem Plan und an der Kasse. Es kommt keine Gebühr dazu.
-plan-house-first = Nehmen Sie zuerst ein Haus. Dann stehen hier seine Preisgruppen.
+plan-unpriced-next = Vor der Veröffentlichung braucht jede Preisgruppe einen Preis. Für Freikarten geben Sie 0 ein.
+plan-unpriced-later = Später festlegen
+plan-if-sold = Wenn ausverkauft
+plan-full-house = Summe
+plan-buyers-see = Was im Shop steht
+plan-buyers-see-price = Derselbe Preis in der Warteschlange, im Saalplan und beim Bezahlen. Es kommen keine Gebühren dazu.
+plan-house-first = Wählen Sie zuerst einen Saal. Dann erscheinen hier seine Preisgruppen.
 plan-next-schedule = Weiter: Zeiten
 
-plan-schedule-head = Wann, und wer kommt zuerst?
-plan-first = Wer kommt zuerst?
-plan-draw = Das Los unter allen, die zur Öffnung da sind
-plan-draw-hint = Gerecht bei vielen Menschen und wenigen Plätzen. Jeder kann es nachprüfen.
-plan-fifo = Wer zuerst kommt, kauft zuerst
-plan-fifo-hint = Gut für einen ruhigen Verkauf. Beginnt das Anstellen vor der Öffnung, entscheidet unter denen der ersten Minute das Los, damit nicht die schnellste Leitung gewinnt.
-plan-passthrough = Keine Schlange
-plan-passthrough-hint = Alle wählen sofort ihre Plätze.
+plan-schedule-head = Wann startet der Verkauf?
+plan-first = Wer ist zuerst dran?
+plan-draw = Auslosung unter allen, die zum Start da sind
+plan-draw-hint = Fair bei großer Nachfrage. Die Auslosung lässt sich öffentlich nachprüfen.
+plan-fifo = In der Reihenfolge der Ankunft
+plan-fifo-hint = Gut für einen ruhigen Verkauf. Öffnet die Warteschlange vor dem Start, wird unter allen aus der ersten Minute gelost, damit nicht die schnellste Leitung gewinnt.
+plan-passthrough = Keine Warteschlange
+plan-passthrough-hint = Alle können sofort Plätze wählen.
 plan-times = Zeiten in { $zone }
-plan-opens = Der Verkauf öffnet
-plan-joins = Anstellen kann man sich ab
-plan-joins-hint = Bleibt es leer: eine halbe Stunde vor der Öffnung
-plan-closes = Der Verkauf endet
-plan-closes-hint = Bleibt es leer: wenn die Vorstellung beginnt
-plan-next-limits = Weiter: Grenzen
+plan-opens = Verkaufsstart
+plan-joins = Warteschlange öffnet
+plan-joins-hint = Leer lassen für eine halbe Stunde vor dem Start
+plan-closes = Verkaufsende
+plan-closes-hint = Leer lassen, um bis zum Beginn der Vorstellung zu verkaufen
+plan-next-limits = Weiter: Limits
 
 plan-limits-head = Wie viel, wie schnell?
-plan-limits-lead = Das passt für die meisten Häuser. Sie können es während des Verkaufs ändern.
-plan-each = Jeder Käufer
-plan-each-seats = Plätze für einen Menschen
-plan-each-seats-hint = Über alle Bestellungen für diesen Abend
+plan-limits-lead = Diese Werte passen für die meisten Veranstaltungen. Sie können sie während des Verkaufs ändern.
+plan-each = Pro Person
+plan-each-seats = Höchstzahl an Plätzen
+plan-each-seats-hint = Über alle Bestellungen für einen Termin
 plan-pay = Minuten zum Bezahlen
-plan-pay-hint = So lange bleiben die Plätze reserviert. Wer fragt, bekommt mehr Zeit.
-plan-no-single = Keinen einzelnen Platz übrig lassen
-plan-rate = Menschen, die je Minute eingelassen werden
-plan-rate-hint = Mehr, als Ihre Leute betreuen können, sind zu viele
-plan-inside = Menschen zugleich drinnen
-plan-inside-hint = Je weniger es sind, desto mehr freie Plätze findet jeder
-plan-claim = Minuten zum Hereinkommen
-plan-claim-hint = Nach dem Aufruf, bevor der Nächste drankommt
+plan-pay-hint = So lange bleiben Plätze im Warenkorb. Die Zeit lässt sich auf Wunsch verlängern.
+plan-no-single = Keine Einzelplätze übrig lassen
+plan-rate = Pro Minute zum Kauf zulassen
+plan-rate-hint = Bestimmt, wie schnell die Online-Warteschlange vorrückt
+plan-inside = Gleichzeitig in der Platzwahl
+plan-inside-hint = Je weniger es sind, desto seltener wollen zwei denselben Platz
+plan-claim = Minuten, um auf den Aufruf zu reagieren
+plan-claim-hint = Danach ist die nächste Person dran
 plan-next-review = Weiter: prüfen
 
 plan-ready = Bereit für den Verkauf?
 plan-not-ready = Noch nicht ganz bereit
 plan-missing-head = { $count ->
-    [one] Eines fehlt noch
-   *[other] { $count } Dinge fehlen noch
+    [one] Eine Angabe fehlt noch
+   *[other] { $count } Angaben fehlen noch
 }
 plan-missing-title = Der Titel
 plan-missing-date = Der Termin
-plan-missing-passed = Ein Termin, der nicht vorbei ist
-plan-missing-house = Das Haus
+plan-missing-passed = Ein Termin in der Zukunft
+plan-missing-house = Der Saal
 plan-missing-price = Ein Preis für { $name }
-plan-missing-opens_late = Eine Öffnung vor dem Ende des Verkaufs
-plan-missing-ended = Ein Ende des Verkaufs, das nicht vorbei ist
+plan-missing-opens_late = Ein Verkaufsstart vor dem Verkaufsende
+plan-missing-ended = Ein Verkaufsende in der Zukunft
 plan-change = Ändern
-plan-full-brings = Volles Haus { $total }
-plan-by-hand = Wenn Sie ihn öffnen
+plan-full-brings = { $total }, wenn ausverkauft
+plan-by-hand = Wenn Sie ihn starten
 plan-up-to = { $max ->
-    [one] { $max } Platz für jeden Käufer
-   *[other] Bis zu { $max } Plätze für jeden Käufer
+    [one] { $max } Platz pro Person
+   *[other] Bis zu { $max } Plätze pro Person
 }
-plan-meet = Was Käufer erleben
-plan-meet-join = Ab { $when } können sie sich anstellen.
-plan-meet-join-now = Sie können sich sofort anstellen.
-plan-meet-join-open = Sie können sich anstellen, wenn der Verkauf öffnet.
+plan-meet = So läuft der Verkauf ab
+plan-meet-join = Die Warteschlange öffnet am { $when }.
+plan-meet-join-now = Die Warteschlange öffnet sofort.
+plan-meet-join-open = Die Warteschlange öffnet mit dem Verkaufsstart.
 plan-meet-draw = { $when }: Unter allen, die da sind, wird die Reihenfolge ausgelost.
-plan-meet-fifo = { $when }: Sie kommen herein, wie sie sich angestellt haben.
-plan-meet-lots = Unter denen der ersten Minute entscheidet das Los.
+plan-meet-fifo = { $when }: Der Verkauf startet in der Reihenfolge der Ankunft.
+plan-meet-lots = Unter allen aus der ersten Minute entscheidet das Los.
 plan-meet-passthrough = { $when }: Alle können Plätze wählen.
-plan-meet-by-hand = Der Verkauf öffnet, wenn Sie auf „Verkauf jetzt öffnen“ drücken.
-plan-meet-at-once = Der Verkauf öffnet sofort.
-plan-meet-undrawn = Dann ist noch niemand da, also wird nichts ausgelost: Wer zuerst kommt, ist zuerst dran.
-plan-meet-pace = { $rate } Menschen werden je Minute eingelassen, { $inside } sind zugleich drinnen.
+plan-meet-by-hand = Der Verkauf startet, wenn Sie „Verkauf jetzt starten“ wählen.
+plan-meet-at-once = Der Verkauf startet mit der Veröffentlichung.
+plan-meet-undrawn = Dann wartet noch niemand, also wird nicht gelost: Wer zuerst kommt, ist zuerst dran.
+plan-meet-pace = Pro Minute werden bis zu { $rate } Personen zugelassen, und { $inside } können gleichzeitig Plätze wählen.
 plan-meet-buy = { $max ->
-    [one] Jeder kann { $max } Platz haben
-   *[other] Jeder kann bis zu { $max } Plätze haben
-} und hat { $span } zum Bezahlen.
-plan-meet-price = Ein Platz kostet { $price }, mit allen Gebühren.
-plan-meet-prices = Ein Platz kostet { $from } bis { $to }, mit allen Gebühren.
-plan-meet-end = Der Verkauf endet { $when }.
+    [one] Jede Person kann { $max } Platz buchen
+   *[other] Jede Person kann bis zu { $max } Plätze buchen
+} und hat { $span } Zeit zum Bezahlen.
+plan-meet-price = Eine Karte kostet { $price } inklusive Gebühren.
+plan-meet-prices = Karten kosten { $from } bis { $to } inklusive Gebühren.
+plan-meet-end = Der Verkauf endet am { $when }.
 plan-meet-end-show = Der Verkauf endet, wenn die Vorstellung beginnt.
-plan-meet-dates = Das gilt für alle { $count } Abende: Sie öffnen zusammen, und jeder endet gleich lange vor seinem Beginn.
-plan-at-once = Käufer sehen es sofort.
-plan-at-once-next = Beginn und Ende des Verkaufs, Grenzen und Tempo können Sie später ändern. Termin der Vorstellung, Preise und Haus nicht.
-plan-opening-passed = Die Öffnung ist schon vorbei: { $when }
-plan-opening-passed-next = Jetzt öffnen, oder wann? Eine spätere Öffnung lässt den Leuten Zeit, sich anzustellen.
+plan-meet-dates = Das gilt für alle { $count } Termine: Sie starten gemeinsam, und jeder Verkauf endet gleich lange vor seiner Vorstellung.
+plan-at-once = Die Vorstellung erscheint sofort im Shop.
+plan-at-once-next = Zeiten und Limits des Verkaufs können Sie später ändern, den Saalplan nicht.
+plan-opening-passed = Der Verkaufsstart liegt in der Vergangenheit: { $when }
+plan-opening-passed-next = Sie können jetzt starten oder eine spätere Zeit wählen, damit man sich vorher anstellen kann.
 plan-opening-other = Andere Zeit wählen
-plan-other = Dieses Haus hat dann schon eine Vorstellung. Ersetzen?
+plan-other = In diesem Saal gibt es zu dieser Zeit schon eine Vorstellung. Ersetzen?
 plan-other-plan = Zu dieser Zeit gibt es eine Vorstellung mit einem anderen Saalplan. Ist es derselbe Saal?
-plan-other-plan-next = Dann würde jeder Platz zweimal verkauft. Wählen Sie unter „Haus“ ihren Plan; dann können Sie sie ersetzen.
-plan-copy-keeps = Dies ist eine Kopie: Was das Original zurückhält, wird auch hier zurückgehalten, und Stehbereiche sind so groß wie dort.
-plan-copy-keeps-not = Diese Kopie hat einen anderen Saalplan. Plätze, die Sie im Original zurückgehalten haben, kommen hier in den Verkauf, bis Sie sie wieder zurückhalten.
+plan-other-plan-next = Dann würde jeder Platz zweimal verkauft. Wählen Sie unter „Saal“ ihren Saalplan, dann können Sie sie ersetzen.
+plan-copy-keeps = Dies ist eine Kopie: Gesperrte Plätze und die Kapazität der Stehbereiche werden übernommen.
+plan-copy-keeps-not = Diese Kopie hat einen anderen Saalplan. Im Original gesperrte Plätze kommen hier in den Verkauf, bis Sie sie erneut sperren.
 plan-other-sold = { $sold ->
-    [one] { $sold } Platz verkauft, { $held } im Kauf
-   *[other] { $sold } Plätze verkauft, { $held } im Kauf
+    [one] { $sold } Platz verkauft, { $held } im Warenkorb
+   *[other] { $sold } Plätze verkauft, { $held } im Warenkorb
 }
 plan-other-replace = Ersetzen
-plan-other-replace-hint = Ihr Verkauf endet. Verkaufte Karten bleiben gültig, und ihre Plätze werden nicht noch einmal verkauft.
+plan-other-replace-hint = Der bisherige Verkauf endet. Verkaufte Karten bleiben gültig, und ihre Plätze werden nicht noch einmal verkauft.
 plan-other-waiting = { $count ->
-    [one] { $count } Mensch wartet dort und muss sich neu anstellen.
-   *[other] { $count } Menschen warten dort und müssen sich neu anstellen.
+    [one] { $count } Person wartet dort und muss sich neu anstellen.
+   *[other] { $count } Personen warten dort und müssen sich neu anstellen.
 }
 plan-other-beside = Beide finden statt
-plan-other-beside-hint = Jeder Platz wird für beide verkauft.
-plan-go-on = Weitermachen
-plan-publish = In den Verkauf
-plan-publish-open = In den Verkauf und jetzt öffnen
+plan-other-beside-hint = Jeder Platz wird für beide Vorstellungen verkauft.
+plan-go-on = Weiter
+plan-publish = Veröffentlichen
+plan-publish-open = Veröffentlichen und jetzt starten
 plan-discard = Diesen Entwurf verwerfen
 
-## Entwürfe in der Liste der Abende
+## Entwürfe in der Liste der Vorstellungen
 
 org-drafts = Entwürfe { $count }
 org-no-drafts = Es gibt keine Entwürfe.
-org-no-title = Noch ohne Titel
+org-no-title = Ohne Titel
 org-saved = Gespeichert
 org-more-dates = { $count ->
     [one] und { $count } weiterer Termin
    *[other] und { $count } weitere Termine
 }
-org-copy = Weiterer Termin
+org-copy = Termin hinzufügen

@@ -1,14 +1,14 @@
 ## Orders of a house
 
 office-orders = Orders
-office-q = Name, e-mail, order, or seat such as Stalls H 7
+office-q = Name, email, order number or seat (Stalls H 7)
 office-all-shows = All shows
-office-state = State
-office-any-state = Any
+office-state = Status
+office-any-state = All
 office-state-completed = Paid
 office-state-pendingPayment = Not paid yet
-office-state-refundDue = Money on its way back
-office-state-refunded = Money returned
+office-state-refundDue = Refund pending
+office-state-refunded = Refunded
 office-state-canceled = Cancelled
 office-state-expired = Not paid in time
 office-buyer = Buyer
@@ -16,55 +16,70 @@ office-seats = Seats
 office-placed = Ordered
 office-total = Total
 office-tick = Tick
-office-tick-one = Tick the order of { $email }
+office-tick-one = Tick the order from { $email }
+office-tick-all = Tick all on this page
+office-tick-none = Untick all
+office-ticked-before = { $count ->
+    [one] { $count } order is ticked on earlier pages.
+   *[other] { $count } orders are ticked on earlier pages.
+}
+office-ticked-full = That is as many as can be refunded at once. Refund these first, then continue with the rest.
 office-more-rows = { $count ->
     [one] and { $count } more row
    *[other] and { $count } more rows
 }
-office-none = No order fits
-office-none-why = A part of the name or address is enough, with or without capitals and accents. A seat is found as people say it: Stalls H 7.
-office-several = Give back all that are ticked
-office-several-lost = Their tickets stop working at once, and their seats go back on sale.
-office-several-button = Give all of their money back
-office-outcomes = What became of the orders you ticked
-office-outcome-done = its money goes back
-office-outcome-over = nothing was changed: it had gone back before
-office-outcome-unknown = no answer came: look at it before you try again
-office-outcome-other = nothing was changed
+office-none = No orders found
+office-none-why = Part of a name or email address is enough; capitals and accents do not matter. To find a seat, type it like this: Stalls H 7.
+office-several = Refund ticked orders
+office-several-lost = The tickets become invalid straight away, and the seats go back on sale.
+office-several-button = Refund in full
+office-outcomes = Results for the ticked orders
+office-outcome-done = refund on its way
+office-outcome-over = already refunded, nothing changed
+office-outcome-unknown = no response: check this order before you try again
+office-outcome-other = not refunded
 
 ## One order
 
 office-paid = Paid
 office-to_pay = Not paid yet
-office-part_back = Paid, a part returned
-office-refunding = Money on its way back
-office-refunded = Money returned
+office-part_back = Partly refunded
+office-refunding = Refund pending
+office-refunded = Refunded
+office-refunded-before = A refund has already been made since you opened this order.
+office-refunded-before-next = Nothing was refunded twice. Below you can see what was refunded and what is left.
 office-canceled = Cancelled
 office-expired = Not paid in time
-office-all-orders = All orders of this show
+office-all-orders = All orders for this show
 office-number = order number { $number }
-office-did-refund = The money goes back.
-office-did-address = The order is changed.
-office-left = { $left } of { $total } is left
-office-back = Give money back
-office-how-many = Places in { $area } to give back, of { $quantity }
-office-keep = The buyer keeps the seats
-office-reason = Why?
-office-back-ticked = Give back what is ticked
-office-back-all = Give back everything, { $amount }
-office-back-lost = Unless the buyer keeps them, the tickets stop working at once, and the seats go back on sale.
-office-has = What this order has
-office-has-nothing = No seats any more.
-office-happened = What happened
-office-fact-came_in = Came in from place { $place } of the line
+office-did-refund = The refund is on its way.
+office-did-address = The order has been updated.
+office-left = { $left } of { $total } remaining
+office-back = Refund
+office-how-many = { $area }: tickets to refund, out of { $quantity }
+office-keep = Refund the money, but keep the tickets valid
+office-reason = Reason
+office-reason-hint = Appears in the order’s history.
+office-back-ticked = Refund selected tickets
+office-back-all = Refund everything, { $amount }
+office-back-lost = Unless you keep them valid, refunded tickets stop working straight away and their seats go back on sale.
+office-has = Tickets
+office-has-nothing = This order has no tickets left.
+office-happened = History
+office-fact-came_in = Number { $place } in the queue
 office-fact-ordered = Ordered
-office-fact-ordered_via = Ordered through { $channel }
+office-fact-ordered_via = Ordered with the code for { $channel }
 office-fact-paid = Paid { $amount }
 office-fact-declined = A payment of { $amount } failed
-office-fact-went_back = { $amount } went back
-office-fact-came_back = { $amount } could not be given back; it is tried again
-office-fact-due = { $amount } go back
-office-fact-returned = Returned: { $places }
+office-fact-went_back = { $amount } refunded
+office-fact-came_back = A refund of { $amount } failed and will be retried
+office-fact-due = Refund of { $amount } pending
+office-fact-returned = Tickets cancelled: { $places }
+office-note-refunded = Refund of { $amount } issued
+office-note-reason = Reason: { $reason }
+office-note-readdressed = Email address changed from { $before }
+office-note-renamed = Name changed from { $before }
+office-note-named = Name added
 office-fact-canceled = Cancelled
 office-fact-expired = Not paid in time
 office-link = The tickets on another device
@@ -73,18 +88,18 @@ office-link-copy = Link to the tickets
 office-link-secret = Send it to the buyer alone: it opens all they have for this show. It works until { $when }.
 office-copy = Copy the link
 office-copied = The link is copied
-office-address = Another name or address
-office-email = E-mail
-office-address-change = Change the order
+office-address = Change name or email
+office-email = Email
+office-address-change = Save changes
 
 ## Before money goes back
 
-refund-title = Give this money back?
-refund-nothing = nothing can go back
-refund-final = Money that was sent back cannot be fetched again.
-refund-kept = The buyer keeps the seats.
-refund-yes = Give the money back
-refund-no = Back, change nothing
+refund-title = Confirm this refund
+refund-nothing = nothing to refund
+refund-final = A refund cannot be undone.
+refund-kept = The tickets stay valid.
+refund-yes = Refund now
+refund-no = Go back
 
 ## Tickets that come from another device
 

@@ -2,9 +2,9 @@
 
 cluster = Cluster
 cluster-head = { $count ->
-    [0] All is well
-    [one] { $count } thing to look at
-   *[other] { $count } things to look at
+    [0] All systems are healthy
+    [one] { $count } issue needs attention
+   *[other] { $count } issues need attention
 }
 cluster-sum = { $nodes ->
     [one] { $nodes } node
@@ -14,74 +14,74 @@ cluster-sum = { $nodes ->
    *[other] { $groups } groups.
 }
 cluster-spare = { $count ->
-    [0] If one more node fails, some groups may stand still.
-    [one] Any one node may fail without loss.
-   *[other] Any { $count } nodes may fail without loss.
+    [0] If one more node fails, some groups may stop.
+    [one] Any one node can fail without loss.
+   *[other] Any { $count } nodes can fail without loss.
 }
 cluster-at = { $time }
-cluster-old = These figures are old
-cluster-old-next = The gateway gives no new ones. It is asked again; if that does not help, load the page again.
-cluster-renews = This page loads anew by itself, to show how the cluster is.
-cluster-still = This page does not load anew by itself. To see how the cluster is, load it yourself.
+cluster-old = These figures are out of date
+cluster-old-next = The gateway is not responding. We keep trying; if nothing changes, reload the page.
+cluster-renews = This page refreshes automatically.
+cluster-still = This page does not refresh automatically. Reload it to see the current status.
 
 ## What is wrong
 
 cluster-trouble-nobody = No node can be reached; nothing can be sold
-cluster-trouble-nobody-next = Look whether the nodes run, and whether the gateway reaches their addresses.
+cluster-trouble-nobody-next = Check that the nodes are running and that the gateway can reach them.
 cluster-trouble-silent = { $count ->
     [one] Node { $nodes } cannot be reached;
    *[other] Nodes { $nodes } cannot be reached;
 }
 cluster-stuck = {" "}{ $count ->
     [0] every group still has a majority
-    [one] { $count } group has no majority and stands still
-   *[other] { $count } groups have no majority and stand still
+    [one] { $count } group has no majority and has stopped
+   *[other] { $count } groups have no majority and have stopped
 }
-cluster-trouble-silent-next = Look at its power, its process and its network. A node that is back catches up by itself. If its data is lost, remove it and add a new one.
+cluster-trouble-silent-next = Check its power, process and network. A node catches up automatically when it returns. If its data is lost, remove it and add a new one.
 cluster-trouble-no_leader = { $count ->
-    [one] { $count } group has no leader just now
-   *[other] { $count } groups have no leader just now
+    [one] { $count } group has no leader right now
+   *[other] { $count } groups have no leader right now
 }
-cluster-trouble-no_leader-next = They choose one by themselves, which takes a second or two. What is bought meanwhile waits.
+cluster-trouble-no_leader-next = A new leader is elected automatically within a second or two. Purchases wait until then.
 cluster-trouble-disk_full = The disk of node { $node } is full
-cluster-trouble-disk_full-next = The node takes no new orders, and others lead in its place. Make room, or give it a larger disk.
-cluster-trouble-disk_fills = The disk of node { $node } is { $percent } % full
-cluster-trouble-disk_fills-next = Make room, or give it a larger disk. A node with a full disk leads nothing.
-cluster-trouble-memory = Node { $node } uses { $percent } % of its memory
-cluster-trouble-memory_short-next = No new venues, drafts and shows are taken; what is on sale sells on. Give the node more memory.
-cluster-trouble-memory_fills-next = Give it more. With too little, no new venues, drafts and shows are taken.
+cluster-trouble-disk_full-next = The node accepts no new writes, and other nodes lead its groups. Free up space or give it a larger disk.
+cluster-trouble-disk_fills = The disk of node { $node } is { $percent }% full
+cluster-trouble-disk_fills-next = Free up space or give it a larger disk. A node with a full disk cannot lead any group.
+cluster-trouble-memory = Node { $node } is using { $percent }% of its memory
+cluster-trouble-memory_short-next = New venues, drafts and shows are being refused; current sales continue. Give the node more memory.
+cluster-trouble-memory_fills-next = Give it more memory. If it runs short, new venues, drafts and shows will be refused.
 cluster-trouble-clock_off = The clock of node { $node } is off by { $ahead } ms
-cluster-trouble-clock_off-next = It leads nothing until its clock is right. Look after its time service.
+cluster-trouble-clock_off-next = It cannot lead any group until its clock is correct. Check its time service.
 cluster-trouble-certificate_ends = { $days ->
     [0] The certificate of node { $node } has expired
     [one] The certificate of node { $node } expires within a day
    *[other] The certificate of node { $node } expires in { $days } days
 }
-cluster-trouble-certificate_ends-next = Renew it with vestibule ctl certs. The node takes the new one without a restart; without it, it leads nothing, and new connections to it fail.
+cluster-trouble-certificate_ends-next = Renew it with vestibule ctl certs; no restart is needed. Without a valid certificate the node cannot lead, and new connections to it fail.
 cluster-trouble-authority_ends = { $days ->
     [0] The certificate of the cluster’s authority has expired
     [one] The certificate of the cluster’s authority expires within a day
    *[other] The certificate of the cluster’s authority expires in { $days } days
 }
-cluster-trouble-authority_ends-next = Renew it with vestibule ctl certs, and give it to all nodes and gateways.
-cluster-trouble-versions = Programs of several versions run
-cluster-trouble-versions-next = What is new comes once the old ones are replaced, gateways too.
+cluster-trouble-authority_ends-next = Renew it with vestibule ctl certs, and distribute it to all nodes and gateways.
+cluster-trouble-versions = Different versions are running
+cluster-trouble-versions-next = New features become available once every node and gateway is upgraded.
 cluster-trouble-obstacle = A group cannot be moved
 cluster-moving = { $count ->
-    [one] { $count } group is on its way to other nodes.
-   *[other] { $count } groups are on their way to other nodes.
+    [one] { $count } group is moving to other nodes.
+   *[other] { $count } groups are moving to other nodes.
 }
 
 ## Figures
 
-cluster-lag = Furthest behind
+cluster-lag = Replication lag
 cluster-lag-of = { $count ->
-    [one] entry that a node lacks
-   *[other] entries that a node lacks
+    [one] entry, on the slowest node
+   *[other] entries, on the slowest node
 }
-cluster-apart = Clocks apart
-cluster-apart-of = the first from the last
-cluster-write = To write something down
+cluster-apart = Clock skew
+cluster-apart-of = largest gap between nodes
+cluster-write = Write latency
 cluster-write-of = on the slowest disk
 cluster-ms = { $count } ms
 
@@ -90,17 +90,17 @@ cluster-ms = { $count } ms
 cluster-nodes = Nodes
 cluster-node = node { $node }
 cluster-node-head = Node
-cluster-state = State
+cluster-state = Status
 cluster-leads = Leads
 cluster-disk = Disk
 cluster-disk-of = Disk of node { $node }
 cluster-free = { $count } GB free
 cluster-clock = Clock
 cluster-version = Version
-cluster-do = What can be done
-cluster-well = Well
-cluster-silent = No answer
-cluster-unwell = Look at it
+cluster-do = Actions
+cluster-well = Healthy
+cluster-silent = No response
+cluster-unwell = Needs attention
 cluster-draining = { $count ->
     [one] Draining, { $count } group left
    *[other] Draining, { $count } groups left
@@ -111,36 +111,36 @@ cluster-leaving = { $count ->
    *[other] Leaving, { $count } groups left
 }
 cluster-drain = Drain
-cluster-activate = Take back
+cluster-activate = Reactivate
 cluster-remove = Remove
-cluster-rebalance = Spread the groups
-cluster-look-only = This gateway may look and not change anything. These commands do, with the number of the node:
+cluster-rebalance = Rebalance groups
+cluster-look-only = This gateway is read-only. To make changes, run these commands with the node’s number:
 
 ## Groups
 
 cluster-groups = Groups
 cluster-group-head = Group
 cluster-directory = the directory
-cluster-part-leads = leads
-cluster-part-follows = follows
-cluster-part-silent = no answer
+cluster-part-leads = leader
+cluster-part-follows = follower
+cluster-part-silent = no response
 cluster-behind = { $count } behind
 
 ## What was done, or not
 
-cluster-did-drain = Node { $node } gives its groups away.
-cluster-did-activate = Node { $node } may have groups again.
+cluster-did-drain = Node { $node } is handing over its groups.
+cluster-did-activate = Node { $node } can take groups again.
 cluster-did-remove = Node { $node } is being removed.
-cluster-did-rebalance = The groups are being spread evenly.
+cluster-did-rebalance = The groups are being rebalanced.
 cluster-too-few = { $left ->
     [one] Without node { $node }, only { $left } active node is left
    *[other] Without node { $node }, only { $left } active nodes are left
 }
-cluster-too-few-next = Each group is to be kept three times. Add a node first. If you insist, groups are kept on those that are left.
-cluster-force-drain = Drain node { $node } all the same
-cluster-force-remove = Remove node { $node } all the same
+cluster-too-few-next = Each group should have three replicas, so add a node first. If you go ahead, groups will be kept on the remaining nodes only.
+cluster-force-drain = Drain node { $node } anyway
+cluster-force-remove = Remove node { $node } anyway
 cluster-refused = Nothing was changed
-cluster-remove-sure = Remove node { $node } for good?
-cluster-remove-what = Its groups go to others first. Its number never comes back.
+cluster-remove-sure = Remove node { $node } permanently?
+cluster-remove-what = Its groups move to other nodes first. Its number cannot be used again.
 cluster-remove-now = Remove node { $node }
 cluster-keep = Keep it

@@ -1,117 +1,127 @@
 ## Signing in
 
 sign-in = Sign in
-sign-in-head = Run your house
-sign-in-lead = This link signs you in once, on this device.
-sign-in-over = This link has been used, or has ended
-sign-in-how = Ask whoever runs the servers for a link. This command prints one:
+sign-in-head = Sign in
+sign-in-lead = This link signs you in on this device. It works only once.
+sign-in-over = This link has expired or was already used
+sign-in-how = Ask your administrator for a sign-in link. This command creates one:
 
-## The evenings of a house
+## The shows of an organiser
 
-org-evenings = Evenings
-org-as-buyer = What buyers see
+org-evenings = Shows
+org-as-buyer = Shop
 org-sign-out = Sign out
-org-which = Which evenings
-org-coming = Coming
+org-which = Which shows
+org-coming = Upcoming
 org-past = Past
-org-none = Nothing is planned yet.
-org-none-past = There were no evenings yet.
+org-none = No shows are planned yet.
+org-none-past = There are no past shows.
 org-show = Show
 org-sale = Sale
 org-sold = Sold
-org-of = Of
+org-of = Capacity
 org-paid = Paid
-org-silent = The servers give no figures just now. They are asked again.
-org-soon = Not open yet
-org-opens = Opens { $when }
-org-selling = Selling
-org-selling-waiting = Selling, { $count ->
+org-silent = Figures are unavailable right now. We keep trying.
+org-soon = Not on sale yet
+org-opens = On sale from { $when }
+org-selling = On sale
+org-selling-waiting = On sale, { $count ->
     [one] { $count } person waiting
    *[other] { $count } people waiting
 }
 org-paused = Paused
 org-sold_out = Sold out
-org-closed = Ended
+org-closed = Sale ended
 
-## One evening while it sells
+## One show while it sells
 
 org-live = Live
 org-seats-sold = Seats sold
-org-seats-of = of { $seats }, { $held } being bought
+org-seats-of = of { $seats }, { $held } in baskets
 org-orders = { $count ->
     [one] { $count } order
    *[other] { $count } orders
 }
-org-waiting = Waiting
+org-waiting = In the queue
 org-gave-up = { $count } gave up their place
-org-let-in = Let in
-org-let-in-max = last minute, { $max } at most
-org-let-in-course = { $count } people were let in within the last minute, of { $max } at most
+org-let-in = Admitted
+org-let-in-max = last minute, limit { $max }
+org-let-in-course = Buyers admitted in the last minute: { $count }. Your limit is { $max }.
 org-limit = { $max }: your limit
-org-inside = Inside now
-org-inside-max = of { $max } at once
-org-full-at = Sold out at about
-org-full-pace = if it goes on like this
-org-full = { $seats }: the house is full
+org-inside = Choosing seats
+org-inside-max = limit { $max }
+org-full-at = Sold out by about
+org-full-pace = at this rate
+org-full = { $seats }: sold out
 org-course = { $sold } of { $seats } sold
-org-house-now = The house now
+org-house-now = Live seating plan
+org-area = { $taken } sold or in baskets, { $free } available, { $held } held
 org-is-sold = sold
-org-is-held = being bought
-org-is-free = free
-org-is-blocked = kept back
-org-line = The line
+org-is-held = in a basket
+org-is-free = available
+org-is-blocked = held
+org-line = Queue
 org-open = Open the sale now
-org-open-hint = People are let in at once, whatever was planned. You can undo it: then the sale waits for its time again. Whoever is inside and has not paid gives the seats back, and is called first later.
-org-open-final = The line is drawn and people are let in at once, whatever was planned. A draw is final: this cannot be undone.
-org-open-announced = The line is drawn as everybody was told: { $when }. If it were drawn earlier, those who trust that time would come too late.
+org-open-hint = Buyers are admitted straight away, ahead of schedule. You can undo this: unpaid seats are then released, and those buyers go first when the sale opens.
+org-open-final = Places in the queue are drawn and buyers are admitted straight away. A draw cannot be undone.
+org-open-announced = The draw takes place as announced: { $when }. An earlier draw would leave out people who rely on that time.
 org-open-move = Change the time
-org-wait = Wait until { $when } after all
-org-wait-hint = If the sale waits for its time again, whoever was let in and has not paid gives the seats back, and is called first later. The others keep their places in line.
-org-wait-hint-sale = If the sale waits for its time again, those who have taken seats can still pay for them.
-org-open-again = Open the sale again
-org-pause = Pause the line
+org-wait = Undo early opening
+org-wait-until = The sale then opens as planned: { $when }.
+org-wait-hint = If you undo the early opening, unpaid seats are released and those buyers go first later. Everyone else keeps their place in the queue.
+org-wait-hint-sale = If you undo the early opening, buyers with seats in their basket can still pay.
+org-open-again = Reopen the sale
+org-pause = Pause the queue
 org-pause-sale = Pause the sale
-org-resume = Let people in again
-org-resume-sale = Sell again
-org-pause-hint = When the line is paused, nobody loses a place, and those inside go on buying.
+org-resume = Resume the queue
+org-resume-sale = Resume the sale
+org-pause-hint = Nobody loses their place during a pause, and buyers who are already choosing can finish.
 org-close = End the sale
-org-close-soon = It does not open at its time then, and buyers read that it has ended.
+org-close-soon = The sale will not open, and buyers will see that it has ended.
 org-close-now = End it before it opens
-org-rate = Let in each minute
-org-inside-at-once = Inside at once
-org-set-pace = Set both
-org-tell = Tell everybody in line
+org-rate = Admit per minute
+org-rate-chart = Admitted per minute
+org-inside-at-once = Choosing seats at the same time
+org-set-pace = Save limits
+org-tell = Message to the queue
 org-message = Your message
-org-show-it = Show it
-org-see-as-buyer = See this evening as a buyer does
-org-published = It is on sale.
-org-published-next = Buyers find it now, and it opens by itself at its time.
-org-published-open = Buyers find it now, and the sale is open.
-org-replaced = Another sale has taken its place.
-org-replaced-next = Tickets that were sold here stay valid, and their seats are not sold again.
+org-show-it = Show message
+org-see-as-buyer = View this show in the shop
+org-published = Your show is published.
+org-published-next = Buyers can find it now, and the sale opens automatically.
+org-published-open = Buyers can find it now, and the sale is open.
+org-replaced = This sale has been replaced.
+org-replaced-next = Tickets sold here stay valid, and their seats will not be sold again.
 org-replaced-see = See the new sale
 org-replaced-for-good = This sale has ended for good.
-org-did-pause = The line is paused.
+org-did-pause = The queue is paused.
 org-did-pause-sale = The sale is paused.
-org-did-resume = People are let in again.
-org-did-resume-sale = Seats are sold again.
+org-did-resume = The queue is moving again.
+org-did-resume-sale = The sale has resumed.
 org-did-open = The sale is open.
 org-did-close = The sale has ended.
-org-did-wait = The sale waits for its time again.
-org-did-pace = Now { $rate } a minute, { $inside } inside at once.
-org-did-message = Everybody in line reads your message.
+org-did-wait = The sale will open as planned.
+org-did-pace = Now { $rate } a minute, and { $inside } at the same time.
+org-did-message = Everyone in the queue can see your message.
 org-undo = Undo
 
 ## Later changes of a sale
 
-terms-done = Changed. This is how it is sold from now on.
-terms-fixed = This cannot be changed any more.
-terms-opens-hint = Left empty: when you open it by hand. If it moves, the time from which people can join moves along.
-terms-each-hint = Whoever has seats already keeps them, and the time that was promised.
+terms-done = Your changes are saved.
+terms-done-all = The limits now apply to all upcoming dates.
+terms-all = { $count ->
+    [one] Use these limits for the other upcoming date too
+   *[other] Use these limits for the { $count } other upcoming dates too
+}
+terms-failed = We could not confirm the new limits for these dates:
+terms-failed-next = All other dates are saved. Save again to retry.
+terms-fixed = This can no longer be changed.
+terms-opens-hint = Leave empty to open the sale yourself. If you move this time, the queue’s opening moves with it.
+terms-each-hint = Buyers who already have seats keep them, and keep the time they were given.
 terms-choose = Minutes to choose seats
-terms-save = Change the sale
-terms-addresses = The limit for each e-mail address
-terms-addresses-off = The most seats for one person hold for each account and each browser. Somebody who uses several can buy more with one e-mail address.
-terms-addresses-on = The most seats for one person also hold for all orders with one e-mail address together.
-terms-addresses-count = Count by e-mail address too
-terms-addresses-ignore = Do not count by e-mail address
+terms-save = Save changes
+terms-addresses = Limit per email address
+terms-addresses-off = The seat limit applies per account and per browser. Someone who uses several can buy more with the same email address.
+terms-addresses-on = The seat limit also applies across all orders with the same email address.
+terms-addresses-count = Also limit by email address
+terms-addresses-ignore = Stop limiting by email address

@@ -2,150 +2,151 @@
 
 plan-new = New sale
 plan-show = Show
-plan-house = House
+plan-house = Venue
 plan-prices = Prices
 plan-schedule = Schedule
 plan-limits = Limits
 plan-review = Review
-plan-saved = Saved as a draft: { $when }
+plan-saved = Draft saved { $when }
 plan-back = Back
-plan-later = Later
+plan-later = Save and close
 plan-wrong = { $count ->
-    [one] One field needs another look
-   *[other] { $count } fields need another look
+    [one] Please check 1 field
+   *[other] Please check { $count } fields
 }
-plan-wrong-next = Nothing of this page was saved yet. What is wrong stands at each field.
-wrong-needed = This is needed.
-wrong-text = This is too long, or has signs in it that nobody can read.
-wrong-number = This has to be a whole number, and not too large.
-wrong-price = This is no price. Write it like 72 or 72.50.
-wrong-currency = This is in another currency than the one chosen above. Write the number alone, or choose the other currency.
-wrong-time = This is no date with a time.
-wrong-passed = This has passed.
-wrong-twice = This time comes twice, since the clocks go back that night. Which one is it?
+plan-wrong-next = This page has not been saved yet. The fields to correct are marked below.
+wrong-needed = Please fill this in.
+wrong-text = This is too long, or contains characters that cannot be shown.
+wrong-number = Enter a whole number that is not too large.
+wrong-price = Enter a price such as 72 or 72.50.
+wrong-currency = This is not the currency selected above. Enter just the number, or change the currency.
+wrong-time = Enter a date and a time.
+wrong-passed = This is in the past.
+wrong-twice = This time occurs twice, because the clocks go back that night. Which do you mean?
 wrong-skipped = This time does not exist: the clocks go forward that night.
 plan-first-time = The first one
 plan-second-time = The second one, an hour later
-wrong-order = People join first, then the sale opens, then it ends.
-wrong-late = The show has begun by then. The sale opens before it: change this time, or the date of the show.
-wrong-file = No house can be made of this file yet. What to mend stands above.
+wrong-order = The queue must open first, then the sale, and the sale must end after that.
+wrong-late = The sale must open before the show starts. Change this time or the date of the show.
+wrong-file = We cannot make a seating plan from this file yet. The errors are listed above.
 
-plan-theirs = Somebody has saved this draft since you opened this page
-plan-theirs-next = Nothing of yours is lost, and nothing was saved over theirs. Look at this page once more, then go on.
-seen-theirs = Somebody has changed this since you opened this page
+plan-theirs = Someone else has saved this draft since you opened it
+plan-theirs-next = Your entries are still here, and nothing was overwritten. Check the page, then save again.
+seen-theirs = Someone else has changed this since you opened the page
 
-plan-show-head = What is on?
+plan-show-head = What’s on?
 plan-title = Title
-plan-category = Kind
-plan-category-hint = Such as theatre, concert or match. Buyers find it by this.
+plan-category = Type
+plan-category-hint = For example theatre, concert or sport. Buyers can filter by it.
 plan-city = City
-plan-description = What buyers should know
-plan-known = This is another evening of { $title }.
-plan-when = When does the show begin?
-plan-when-hint = By the clock of the house. When the sale opens is asked later. Each date becomes an evening of its own, and all go on sale together.
+plan-description = Description
+plan-known = You are adding dates to { $title }.
+plan-when = When does the show start?
+plan-when-hint = Use the venue’s local time. Each date is sold separately, and all go on sale together. You choose when in a later step.
 plan-date = Date and time
-plan-another-date = Another date, if there is one
-plan-next-house = Next: house
+plan-another-date = Another date (optional)
+plan-add-date = Add a date
+plan-next-house = Next: venue
 
 plan-house-head = Where is it?
-plan-is-it = Is this your house?
-plan-drawing = The house from above, each seat in the colour of its price group
-plan-marked = Marked: seats to look at
+plan-is-it = Is this your seating plan?
+plan-drawing = Seating plan, with each seat in the colour of its price band
+plan-marked = Please check the marked seats
 plan-seats = { $count ->
     [one] { $count } seat
    *[other] { $count } seats
 }
-plan-part = Part
+plan-part = Section
 plan-rows = Rows
 plan-seats-of = Seats
 plan-wheelchairs = { $count ->
-    [one] { $count } place for a wheelchair
-   *[other] { $count } places for wheelchairs
+    [one] { $count } wheelchair space
+   *[other] { $count } wheelchair spaces
 }
 plan-restricted = { $count ->
-    [one] { $count } seat sees only part of the stage
-   *[other] { $count } seats see only part of the stage
+    [one] { $count } seat with a restricted view
+   *[other] { $count } seats with a restricted view
 }
 plan-kept-back = { $count ->
-    [one] { $count } seat is not for sale
-   *[other] { $count } seats are not for sale
+    [one] { $count } seat is held and not for sale
+   *[other] { $count } seats are held and not for sale
 }
-plan-notes = How the file was read
-plan-mend = What to mend in the file
-plan-other-house = Take another house
-plan-from-file = A house from a file
-plan-from-file-hint = A seating plan (JSON), or the seat list of your box office (XLSX or CSV)
+plan-notes = Notes on the file
+plan-mend = Errors in the file
+plan-other-house = Use a different seating plan
+plan-from-file = Upload a seating plan
+plan-from-file-hint = A seat list from your box office (XLSX or CSV), or a seating plan (JSON). For a standing area, write “3000 standing” in the seat column.
 plan-file = File
-plan-namesake = no. { $number } of this name, the oldest first
-plan-made = A new house, with rows or for standing
-plan-made-hint = Say how many seats there are. Without a number of rows, as many are drawn as look right.
+plan-namesake = no. { $number } with this name, oldest first
+plan-made = Create a simple plan, seated or standing
+plan-made-hint = Enter the number of seats, standing places or both. Leave the rows empty and we will choose for you.
 plan-standing = Standing places
-plan-ask-head = What does your file mean?
-plan-ask-lead = It says things about seats that we do not understand. Please decide, so that no seat is sold that is somebody's already.
-plan-ask = What happens to these seats?
-plan-answer-keepback = Keep back
-plan-answer-sell = Sell like any other
+plan-ask-head = We have questions about your file
+plan-ask-lead = It has notes on seats that we do not understand. Please tell us what they mean, so that no reserved seat goes on sale.
+plan-ask = What should happen to these seats?
+plan-answer-keepback = Hold them: not for sale
+plan-answer-sell = Sell as normal
 plan-answer-wheelchair = Sell as wheelchair spaces
 plan-answer-companion = Sell as companion seats
-plan-answer-restrictedview = Sell, with a restricted view
-plan-new-house = About a new house
-plan-new-house-hint = Only for a house from a file, or in rows
+plan-answer-restrictedview = Sell as restricted view
+plan-new-house = Details of a new venue
+plan-new-house-hint = Only needed if you upload or create a plan
 plan-hall = Hall
-plan-house-name = Its name
-plan-zone = Its time zone
+plan-house-name = Name of the venue
+plan-zone = Time zone
 plan-zone-none = Choose one
-plan-see-house = See the house
+plan-see-house = Preview the seating plan
 plan-next-prices = Next: prices
 
-plan-prices-head = What does a seat cost?
+plan-prices-head = What do tickets cost?
 plan-currency = Currency
-plan-group = Price group
-plan-price = Price, all fees included
-plan-price-of = Price of { $name }
+plan-group = Price band
+plan-price = Price including fees
+plan-price-of = Price for { $name }
 plan-no-price = no price yet
 plan-unpriced = { $count ->
     [one] { $names } has no price yet
    *[other] { $names } have no price yet
 }
-plan-unpriced-next = Nothing can go on sale before every group has one. A price of 0 is free.
-plan-unpriced-later = Say it later
-plan-if-sold = If all are sold
-plan-full-house = Full house
+plan-unpriced-next = Every price band needs a price before you can publish. Enter 0 for free tickets.
+plan-unpriced-later = Decide later
+plan-if-sold = If sold out
+plan-full-house = Total
 plan-buyers-see = What buyers see
-plan-buyers-see-price = The same price in the line, on the map and at the till. No fee is added later.
-plan-house-first = Take a house first. Its price groups stand here then.
+plan-buyers-see-price = The same price in the queue, on the seating plan and at checkout. No fees are added later.
+plan-house-first = Choose a venue first. Its price bands will then appear here.
 plan-next-schedule = Next: schedule
 
-plan-schedule-head = When, and who comes first?
-plan-first = Who comes first?
-plan-draw = A draw among all who are there at the opening
-plan-draw-hint = Fair for many people and few seats. Anybody can check it.
+plan-schedule-head = When does the sale open?
+plan-first = Who goes first?
+plan-draw = A random draw among everyone there at the opening
+plan-draw-hint = Fair when demand is high. Anyone can verify the draw.
 plan-fifo = First come, first served
-plan-fifo-hint = Good for a calm sale. If joining begins before the opening, those of its first minute get their places by lot, so that fast connections do not win.
-plan-passthrough = No line
-plan-passthrough-hint = Everybody chooses seats at once.
+plan-fifo-hint = Good for a quieter sale. If the queue opens before the sale, everyone who joins in its first minute gets a random place, so a fast connection is no advantage.
+plan-passthrough = No queue
+plan-passthrough-hint = Everyone can choose seats straight away.
 plan-times = Times in { $zone }
-plan-opens = The sale opens
-plan-joins = People can join from
-plan-joins-hint = Left empty: half an hour before it opens
-plan-closes = The sale ends
-plan-closes-hint = Left empty: when the show begins
+plan-opens = Sale opens
+plan-joins = Queue opens
+plan-joins-hint = Leave empty for half an hour before the sale opens
+plan-closes = Sale ends
+plan-closes-hint = Leave empty to sell until the show starts
 plan-next-limits = Next: limits
 
-plan-limits-head = How much, how fast?
-plan-limits-lead = These are good for most houses. You can change them while you sell.
-plan-each = Each buyer
-plan-each-seats = Seats for one person
-plan-each-seats-hint = Counted over all their orders for this evening
+plan-limits-head = How many, and how fast?
+plan-limits-lead = These settings suit most venues. You can change them during the sale.
+plan-each = Per buyer
+plan-each-seats = Maximum number of seats
+plan-each-seats-hint = Across all of a buyer’s orders for one date
 plan-pay = Minutes to pay
-plan-pay-hint = Seats are kept this long. People who ask get more time.
-plan-no-single = Leave no single seat over
-plan-rate = People let in each minute
-plan-rate-hint = More than your staff can help is too many
-plan-inside = People inside at once
-plan-inside-hint = Fewer people find more free seats each
-plan-claim = Minutes to come in
-plan-claim-hint = When called, before the place goes to the next
+plan-pay-hint = How long seats stay in the basket. Buyers can ask for more time.
+plan-no-single = Do not leave single empty seats
+plan-rate = Buyers admitted to booking per minute
+plan-rate-hint = How quickly the online queue moves
+plan-inside = Choosing seats at the same time
+plan-inside-hint = With fewer at a time, buyers compete less for the same seats
+plan-claim = Minutes to respond when called
+plan-claim-hint = After that, it is the next person’s turn
 plan-next-review = Next: review
 
 plan-ready = Ready to go on sale?
@@ -156,74 +157,74 @@ plan-missing-head = { $count ->
 }
 plan-missing-title = The title
 plan-missing-date = The date
-plan-missing-passed = A date that has not passed
-plan-missing-house = The house
+plan-missing-passed = A date in the future
+plan-missing-house = The venue
 plan-missing-price = A price for { $name }
-plan-missing-opens_late = An opening before the sale ends
-plan-missing-ended = An end of the sale that has not passed
+plan-missing-opens_late = An opening time before the sale ends
+plan-missing-ended = An end of sale in the future
 plan-change = Change
-plan-full-brings = Full house { $total }
+plan-full-brings = { $total } if sold out
 plan-by-hand = When you open it
 plan-up-to = { $max ->
-    [one] { $max } seat for each buyer
-   *[other] Up to { $max } seats for each buyer
+    [one] { $max } seat per buyer
+   *[other] Up to { $max } seats per buyer
 }
-plan-meet = What buyers will meet
-plan-meet-join = From { $when } they can join the line.
-plan-meet-join-now = They can join the line at once.
-plan-meet-join-open = They can join the line when the sale opens.
-plan-meet-draw = { $when }: the order is drawn by lot among all who are there.
-plan-meet-fifo = { $when }: they come in, in the order in which they joined.
-plan-meet-lots = Those of the first minute are in an order drawn by lot.
-plan-meet-passthrough = { $when }: everybody can choose seats.
+plan-meet = How the sale will run
+plan-meet-join = Buyers can join the queue from { $when }.
+plan-meet-join-now = Buyers can join the queue straight away.
+plan-meet-join-open = Buyers can join the queue when the sale opens.
+plan-meet-draw = { $when }: everyone in the queue gets a random place.
+plan-meet-fifo = { $when }: buyers are admitted in the order they joined.
+plan-meet-lots = Those who joined in the first minute get a random place.
+plan-meet-passthrough = { $when }: everyone can choose seats.
 plan-meet-by-hand = The sale opens when you press “Open the sale now”.
-plan-meet-at-once = The sale opens as soon as it is on sale.
-plan-meet-undrawn = Nobody is there by then, so nothing is drawn: whoever comes first is first.
-plan-meet-pace = { $rate } people are let in each minute, and { $inside } are inside at once.
+plan-meet-at-once = The sale opens as soon as you publish.
+plan-meet-undrawn = Nobody will be waiting yet, so there is no draw: it is first come, first served.
+plan-meet-pace = Up to { $rate } buyers are admitted per minute, and { $inside } can choose seats at the same time.
 plan-meet-buy = { $max ->
-    [one] Each can have { $max } seat
-   *[other] Each can have up to { $max } seats
-}, and { $span } to pay.
-plan-meet-price = A seat costs { $price }, all fees included.
-plan-meet-prices = A seat costs { $from } to { $to }, all fees included.
-plan-meet-end = The sale ends { $when }.
-plan-meet-end-show = The sale ends when the show begins.
-plan-meet-dates = The same holds for all { $count } evenings: they open together, and each ends as long before it begins.
-plan-at-once = Buyers see it at once.
-plan-at-once-next = When the sale opens and ends, its limits and its pace can be changed later. The date of the show, prices and house cannot.
-plan-opening-passed = The opening has passed: { $when }
-plan-opening-passed-next = Open now, or when? A later opening gives people time to join the line.
+    [one] Each buyer can book { $max } seat
+   *[other] Each buyer can book up to { $max } seats
+} and has { $span } to pay.
+plan-meet-price = Tickets cost { $price }, including fees.
+plan-meet-prices = Tickets cost { $from } to { $to }, including fees.
+plan-meet-end = The sale ends on { $when }.
+plan-meet-end-show = The sale ends when the show starts.
+plan-meet-dates = This applies to all { $count } dates: they go on sale together, and each sale ends the same time before its show.
+plan-at-once = Buyers will see the show straight away.
+plan-at-once-next = You can change the sale’s times and limits later. The seating plan cannot be changed.
+plan-opening-passed = The opening time has passed: { $when }
+plan-opening-passed-next = You can open the sale now, or choose a later time so that people can join the queue first.
 plan-opening-other = Choose another time
-plan-other = This house has a show then. Replace it?
-plan-other-plan = There is a show then with another seating plan. Is it the same hall?
-plan-other-plan-next = If so, every seat would be sold twice. Choose its plan under “House”; then you can replace it.
-plan-copy-keeps = This is a copy: what its original keeps back is kept back here too, and areas for standing are as large as there.
-plan-copy-keeps-not = This copy has another seating plan. Seats that you kept back in its original go on sale here, until you keep them back again.
+plan-other = This venue already has a show at that time. Replace it?
+plan-other-plan = There is a show at that time with a different seating plan. Is it the same venue?
+plan-other-plan-next = If so, every seat would be sold twice. Choose its seating plan under “Venue”, and you can replace it.
+plan-copy-keeps = This is a copy: it has the same held seats and standing capacity as the original.
+plan-copy-keeps-not = This copy has a different seating plan. Seats held in the original go on sale here unless you hold them again.
 plan-other-sold = { $sold ->
-    [one] { $sold } seat sold, { $held } being bought
-   *[other] { $sold } seats sold, { $held } being bought
+    [one] { $sold } seat sold, { $held } in baskets
+   *[other] { $sold } seats sold, { $held } in baskets
 }
 plan-other-replace = Replace it
-plan-other-replace-hint = Its sale ends. Tickets that were sold stay valid, and their seats are not sold again.
+plan-other-replace-hint = Its sale ends. Tickets already sold stay valid, and their seats will not be sold again.
 plan-other-waiting = { $count ->
-    [one] { $count } person waits in its line, and has to join the new one.
-   *[other] { $count } people wait in its line, and have to join the new one.
+    [one] { $count } person in its queue will have to join the new one.
+   *[other] { $count } people in its queue will have to join the new one.
 }
-plan-other-beside = Both take place
-plan-other-beside-hint = Every seat is sold for both.
-plan-go-on = Go on
-plan-publish = Put on sale
-plan-publish-open = Put on sale and open now
+plan-other-beside = Keep both
+plan-other-beside-hint = Every seat is sold separately for each show.
+plan-go-on = Continue
+plan-publish = Publish
+plan-publish-open = Publish and open the sale now
 plan-discard = Discard this draft
 
-## Drafts in the list of evenings
+## Drafts in the list of shows
 
 org-drafts = Drafts { $count }
 org-no-drafts = There are no drafts.
-org-no-title = Without a title yet
+org-no-title = Untitled
 org-saved = Saved
 org-more-dates = { $count ->
     [one] and { $count } more date
    *[other] and { $count } more dates
 }
-org-copy = Another date
+org-copy = Add a date

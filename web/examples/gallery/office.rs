@@ -1,0 +1,147 @@
+//! Organisers' pages with details: figures, marks on the guest list, ticks, notes of an order.
+
+use super::{DAY, HOUR, OPENING, SATURDAY, Sample, euros, moment, show};
+use vestibule_web::View;
+use vestibule_web::views::{
+    AreaPlaces, Comparison, Evenings, FunnelStep, GuestMarks, HeldSeats, Noted, OfficeDetails, SeatsDone, Show,
+    ShowChoice, ShowFigures, Ticks,
+};
+
+/// A new sample like the one called `base`.
+fn like<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut Sample {
+    let sample = samples.iter().find(|sample| sample.name == base).unwrap_or_else(|| panic!("no sample {base}"));
+    samples.push(Sample { name: format!("{base}-{what}"), ..sample.clone() });
+    samples.last_mut().expect("it was just added")
+}
+
+fn with<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut OfficeDetails {
+    &mut like(samples, base, what).details.office
+}
+
+/// A page of figures at this address.
+fn page<'a>(samples: &'a mut Vec<Sample>, what: &str, path: &str) -> &'a mut OfficeDetails {
+    let sample = like(samples, "house-report", what);
+    (sample.view, sample.frame.path) = (View::Evenings(Evenings::default()), path.to_owned());
+    &mut sample.details.office
+}
+
+/// A sale that so many days later has these steps, each with those who are still at it and those who gave up.
+fn figures(later: i64, stages: &[(&str, u64, u64)], paid: u64, sold: u64) -> ShowFigures {
+    let all = paid + stages.iter().map(|(_, still, gave_up)| still + gave_up).sum::<u64>();
+    let mut reached = all;
+    let steps = stages.iter().chain(&[("paid", 0, 0)]).map(|&(name, still, gave_up)| {
+        let percent = (reached * 100).checked_div(all).unwrap_or(0);
+        let step = FunnelStep { name: name.to_owned(), reached, percent, still, gave_up };
+        reached -= still + gave_up;
+        step
+    });
+    let sold_percent = sold * 100 / 1_204;
+    let after = [(25, 420), (50, 1_500), (90, 30_000), (100, 400_000)];
+    let gross = i64::try_from(sold).unwrap_or(0) * 62;
+    ShowFigures {
+        show: Show { starts_at: moment(SATURDAY + later * DAY), ..show() },
+        steps: steps.collect(),
+        paid_outside: 0,
+        is_over: sold == 1_204,
+        for_sale: 1_204,
+        sold,
+        sold_percent,
+        opened_at: (all > 0).then(|| moment(OPENING)),
+        sold_within: [sold / 3, sold * 2 / 3, sold * 9 / 10],
+        sold_after: after.map(|(percent, secs)| (percent, (percent <= sold_percent).then_some(secs))).into(),
+        gross: euros(gross + gross / 50),
+        returned: euros(gross / 50),
+        net: euros(gross),
+    }
+}
+
+pub(super) fn add_all(samples: &mut Vec<Sample>) {
+    of_figures(samples);
+    let area = AreaPlaces { name: "Floor".to_owned(), capacity: 3_000, kept_back: 200, taken: 1_204, free: 1_596 };
+    like(samples, "organiser-live-early", "areas").details.areas = vec![area.clone()];
+
+    let guests = &mut like(samples, "house-guests", "marks").details;
+    guests.office.guests = vec![GuestMarks { name: ["Ann ", "Byrne", ""].map(str::to_owned), wheelchairs: 1 }];
+    let held = |name: &str, channel: Option<&str>| HeldSeats {
+        name: name.to_owned(),
+        channel: channel.map(str::to_owned),
+        places: vec!["Stalls A 1–4".to_owned()],
+        quantity: 4,
+    };
+    (guests.office.held, guests.areas) =
+        (vec![held("City Bank", Some("City Bank")), held("", None)], vec![area.clone()]);
+
+    let ticked = vec!["order_1".to_owned(), "order_2".to_owned()];
+    let ticks = Ticks { elsewhere: ticked.clone(), ticked, next: "1f".to_owned(), ..Ticks::default() };
+    with(samples, "house-orders", "ticked").ticks = ticks.clone();
+    with(samples, "house-orders", "ticked-full").ticks = Ticks { is_full: true, ..ticks };
+
+    let order = with(samples, "house-order", "notes");
+    let note = |what: &str, amount, text: &str| Noted {
+        what: what.to_owned(),
+        amount,
+        text: text.to_owned(),
+        at: moment(OPENING + HOUR),
+        after: 1,
+    };
+    order.is_refunded_before = true;
+    order.notes = vec![
+        note("named", None, ""),
+        note("renamed", None, "Anne Byrne"),
+        note("readdressed", None, "anne@example.org"),
+        note("refunded", Some(euros(72)), "Child is ill"),
+    ];
+
+    if let View::KeptSeats(kept) = &mut like(samples, "house-seats", "partly").view {
+        (kept.done, kept.taken) = (Some(SeatsDone::Kept), vec!["Stalls A 3".to_owned()]);
+    }
+    with(samples, "house-seats", "no-name").lacks_name = true;
+    let typed = |sample: &&Sample| matches!(&sample.view, View::KeptSeats(kept) if kept.code.is_some());
+    let coded = samples.iter().find(typed).expect("a sample with a code").name.clone();
+    let sponsor = like(samples, &coded, "sponsor");
+    (sponsor.details.office.code_for, sponsor.details.areas) = ("City Bank".to_owned(), vec![area]);
+    if let View::KeptSeats(kept) = &mut sponsor.view {
+        kept.typed.wrong = Some("Floor".to_owned());
+        for block in kept.blocks.iter_mut().take(1) {
+            (block.reason, block.channel) = ("City Bank".to_owned(), Some("City Bank".to_owned()));
+        }
+    }
+
+    let terms = like(samples, "organiser-terms", "all");
+    (terms.details.office.other_dates, terms.details.office.is_for_all_dates) = (4, true);
+    if let View::SaleTerms(terms) = &mut terms.view {
+        terms.done = true;
+    }
+    let failed = with(samples, "organiser-terms", "failed");
+    (failed.other_dates, failed.failed_dates) = (1, vec![moment(SATURDAY + DAY)]);
+}
+
+fn of_figures(samples: &mut Vec<Sample>) {
+    let stages = [("queued", 960, 342), ("called", 12, 88), ("entered", 31, 140), ("chose", 18, 96), ("ordered", 3, 9)];
+    let selling = ShowFigures { paid_outside: 6, ..figures(0, &stages, 312, 774) };
+    let over =
+        figures(1, &[("queued", 2_410, 612), ("called", 0, 130), ("entered", 0, 208), ("ordered", 0, 14)], 488, 1_204);
+    let direct = figures(2, &[("ordered", 1, 4)], 131, 322);
+    let ahead = figures(3, &[("queued", 0, 0)], 0, 0);
+    let unordered = figures(4, &[("ordered", 0, 0)], 0, 0);
+    let all = [("selling", selling), ("over", over), ("direct", direct), ("ahead", ahead), ("unordered", unordered)];
+    for (what, figures) in &all {
+        let details = page(samples, &format!("figures-{what}"), "/organiser/showtimes/showtime_13/figures");
+        details.figures = Some(figures.clone());
+        details.dates = if *what == "direct" { Vec::new() } else { vec![show().showtime; 2] };
+    }
+    let shows: Vec<ShowFigures> = all.into_iter().take(4).map(|(_, figures)| figures).collect();
+    let choices = shows.iter().map(|it| ShowChoice {
+        showtime: it.show.showtime.clone(),
+        title: it.show.title.clone(),
+        starts_at: it.show.starts_at.clone(),
+        is_chosen: true,
+    });
+    let compared = Comparison { choices: choices.collect(), shows, max: 20, ..Comparison::default() };
+    let lacking = Comparison { is_cut: true, is_incomplete: true, shows: Vec::new(), ..compared.clone() };
+    for (what, comparison) in
+        [("compared", compared), ("compared-lacking", lacking), ("compared-none", Comparison::default())]
+    {
+        page(samples, what, "/organiser/figures").comparison = Some(comparison);
+    }
+}
