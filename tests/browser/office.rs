@@ -98,10 +98,13 @@ fn seats_are_kept_back_by_drawing_and_by_writing() {
     phone.see(".notice.done");
     phone.picture("office-seats-phone");
 
-    for page in ["report", "guests"] {
+    for page in ["figures", "report", "guests"] {
         office.open(&format!("{path}/{page}"));
         office.see("h1");
         office.picture(&format!("office-{page}-desk"));
         axe::check(&office, page);
     }
+    office.press("header a[href='/organiser/figures']");
+    office.see("table.compared");
+    axe::check(&office, "shows side by side");
 }

@@ -29,6 +29,8 @@ fn a_sale_is_made_of_a_plan_file_and_its_line_is_paused_while_a_crowd_buys() {
     window.press("a[href='/organiser/new']");
     window.write("#title", "The Tempest");
     set(&window, "#date-1", "2091-03-13T19:30");
+    window.press("button[name=add]");
+    assert_eq!(window.run("return document.activeElement.id"), "date-3");
     go_on(&window, "show", "#title");
 
     window.attach("#file", &Path::new(env!("CARGO_MANIFEST_DIR")).join("plans/theatre.json"));

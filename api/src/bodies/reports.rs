@@ -139,3 +139,66 @@ pub struct PlacesInArea<'a> {
     pub area: &'a str,
     pub quantity: u32,
 }
+
+/// The answer to `GET /figures`.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct FiguresList {
+    /// In the order of the request.
+    pub items: Vec<FiguresBody>,
+}
+
+/// The answer to `GET /showtimes/{id}/figures`: how far buyers got, and how fast the showtime sold.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct FiguresBody {
+    pub showtime_id: String,
+    pub title: String,
+    pub starts_at: Time,
+    /// In the order in which buyers take them. With a queue they count its tickets, so a buyer who joins again counts again.
+    /// Without one they count buyers, and begin with `ordered`. `chose` is missing for sales that began before it was counted.
+    pub steps: Vec<FiguresStep>,
+    /// Buyers who paid without a ticket in a sale with a queue. They are not in `steps`.
+    pub paid_outside_queue: u64,
+    /// Seats and places that are free, held or sold. Blocked ones do not count.
+    pub for_sale: u64,
+    /// Refunded places do not count, here and below.
+    pub sold: u64,
+    /// `null` before the opening.
+    pub opened_at: Option<Time>,
+    /// What was sold in the first ten minutes, the first hour and the first day.
+    pub sold_within: Vec<SoldWithin>,
+    /// How long it took to sell 25, 50, 90 and 100 per cent of `forSale`.
+    pub sold_after: Vec<SoldAfter>,
+    pub gross: MoneyBody,
+    /// Refunded, or on its way.
+    pub returned: MoneyBody,
+    pub net: MoneyBody,
+}
+
+/// A step on the way to a ticket. `reached` is `still` plus `gaveUp` plus the `reached` of the next step.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct FiguresStep {
+    /// `queued`, `called`, `entered`, `chose`, `ordered` or `paid`.
+    pub step: &'static str,
+    pub reached: u64,
+    /// Those who are at this step now.
+    pub still: u64,
+    /// Those who left at this step, or whose time ran out.
+    pub gave_up: u64,
+}
+
+/// Seats and places ordered within some time of the opening.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct SoldWithin {
+    pub seconds: u64,
+    pub quantity: u64,
+}
+
+/// The time from the opening until a share was sold.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct SoldAfter {
+    pub percent: u64,
+    /// `null` while less is sold.
+    pub seconds: Option<u64>,
+}

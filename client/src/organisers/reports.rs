@@ -2,7 +2,9 @@
 
 use crate::client::{Call, Connector};
 use crate::path::segments;
-use crate::{Client, Error, FileFormat, GuestList, Report, SalesReport, ShowtimeId, Token};
+use crate::{
+    Client, Error, FiguresList, FileFormat, GuestList, Report, SalesReport, ShowtimeFigures, ShowtimeId, Token,
+};
 use bytes::Bytes;
 use serde_json::Value;
 
@@ -28,7 +30,38 @@ impl<C: Connector> Client<C> {
         Ok(self.send(file_call(segments!["showtimes", showtime, "sales"], format).token(token)).await?.body)
     }
 
-    /// Who comes, by name.
+    /// How far buyers got, where they gave up, and how fast a showtime sold.
+    pub async fn showtime_figures(&self, token: &Token, showtime: &ShowtimeId) -> Result<ShowtimeFigures, Error> {
+        self.ask(Call::get(segments!["showtimes", showtime, "figures"]).token(token)).await
+    }
+
+    /// The same as [`showtime_figures`](Self::showtime_figures), as a file for a spreadsheet.
+    pub async fn showtime_figures_file(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        format: FileFormat,
+    ) -> Result<Bytes, Error> {
+        Ok(self.send(file_call(segments!["showtimes", showtime, "figures"], format).token(token)).await?.body)
+    }
+
+    /// The [`showtime_figures`](Self::showtime_figures) of up to 20 showtimes. Without any: those of the next 20.
+    pub async fn compare_figures(&self, token: &Token, showtimes: &[ShowtimeId]) -> Result<FiguresList, Error> {
+        self.ask(Call::get(segments!["figures"]).query("showtimeIds", Some(&listed(showtimes))).token(token)).await
+    }
+
+    /// The same as [`compare_figures`](Self::compare_figures), as a file for a spreadsheet.
+    pub async fn figures_file(
+        &self,
+        token: &Token,
+        showtimes: &[ShowtimeId],
+        format: FileFormat,
+    ) -> Result<Bytes, Error> {
+        let call = file_call(segments!["figures"], format).query("showtimeIds", Some(&listed(showtimes)));
+        Ok(self.send(call.token(token)).await?.body)
+    }
+
+    /// Who comes, by last name.
     pub async fn guests(&self, token: &Token, showtime: &ShowtimeId) -> Result<GuestList, Error> {
         self.ask(Call::get(segments!["showtimes", showtime, "guests"]).token(token)).await
     }
@@ -37,6 +70,10 @@ impl<C: Connector> Client<C> {
     pub async fn guests_file(&self, token: &Token, showtime: &ShowtimeId, format: FileFormat) -> Result<Bytes, Error> {
         Ok(self.send(file_call(segments!["showtimes", showtime, "guests"], format).token(token)).await?.body)
     }
+}
+
+fn listed(showtimes: &[ShowtimeId]) -> String {
+    showtimes.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
 }
 
 fn file_call(path: String, format: FileFormat) -> Call<'static> {

@@ -140,6 +140,84 @@ pub struct DayBalance {
     pub net: Money,
 }
 
+/// The figures of several showtimes.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct FiguresList {
+    /// In the order of the request.
+    pub items: Vec<ShowtimeFigures>,
+}
+
+/// How far buyers got, and how fast a showtime sold.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct ShowtimeFigures {
+    /// The showtime.
+    pub showtime_id: ShowtimeId,
+    /// The title of its event.
+    pub title: String,
+    /// When it begins.
+    #[serde(with = "time::serde::rfc3339")]
+    pub starts_at: OffsetDateTime,
+    /// The steps that are counted, in the order in which buyers take them.
+    pub steps: Vec<FiguresStep>,
+    /// Buyers who paid without a ticket in a sale with a queue. They are not in `steps`.
+    pub paid_outside_queue: u64,
+    /// Seats and places that are free, held or sold.
+    pub for_sale: u64,
+    /// Those that are sold. Refunded places do not count, here and below.
+    pub sold: u64,
+    /// When the sale opened; `None` before that.
+    #[serde(default, with = "time::serde::rfc3339::option")]
+    pub opened_at: Option<OffsetDateTime>,
+    /// What was sold in the first ten minutes, the first hour and the first day.
+    pub sold_within: Vec<SoldWithin>,
+    /// How long it took to sell 25, 50, 90 and 100 per cent.
+    pub sold_after: Vec<SoldAfter>,
+    /// Payments.
+    pub gross: Money,
+    /// Refunds, including those on their way.
+    pub returned: Money,
+    /// Payments less refunds.
+    pub net: Money,
+}
+
+/// A step on the way to a ticket. `reached` is `still` plus `gave_up` plus the `reached` of the next step.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct FiguresStep {
+    /// `queued`, `called`, `entered`, `chose`, `ordered` or `paid`.
+    pub step: String,
+    /// How many got at least this far.
+    pub reached: u64,
+    /// How many are at this step now.
+    pub still: u64,
+    /// How many left at this step, or ran out of time.
+    pub gave_up: u64,
+}
+
+/// Seats and places ordered within some time of the opening.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct SoldWithin {
+    /// The time.
+    pub seconds: u64,
+    /// How many.
+    pub quantity: u64,
+}
+
+/// The time from the opening until a share was sold.
+#[derive(Debug, Clone, Deserialize)]
+#[non_exhaustive]
+pub struct SoldAfter {
+    /// The share.
+    pub percent: u64,
+    /// `None` while less is sold.
+    pub seconds: Option<u64>,
+}
+
 /// Who comes to a showtime.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]

@@ -14,7 +14,7 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BoughtView, EventFilter, GroupId, OrderFilter, OrderId, OrderState, OrderView, OrganisationId, Places,
+    BoughtView, EventFilter, GroupId, OrderFilter, OrderId, OrderNote, OrderState, OrderView, OrganisationId, Places,
     ReaddressOrder, RenameOrder, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketId,
 };
 
@@ -179,6 +179,11 @@ impl Desk {
         caller.organiser()?;
         let (here, refunded) = self.find_here(id).await?;
         Ok((here.run_by(caller)?, refunded))
+    }
+
+    /// What organisers did to an order that the caller has found, the oldest first.
+    pub(crate) async fn notes_of(&self, order: &OrderView) -> Result<Vec<OrderNote>, Fault> {
+        Ok(self.cluster.order_notes(order.order).await?)
     }
 
     /// The place in line of the buyer, if there was a line.

@@ -200,7 +200,7 @@ impl Movements {
     pub(crate) fn table(&self, language: Language) -> Table {
         let word = |id| word(id, language);
         let [everybody, payment, refund, due] =
-            ["report-everybody", "report-payment", "order-money-back", "report-on-its-way"].map(word);
+            ["report-everybody", "report-payment", "report-refund", "report-on-its-way"].map(word);
         let rows = self.list.iter().map(|movement| {
             let [gross, returned, net] = self.money(movement.sums);
             let what = match movement.purpose {
@@ -227,7 +227,7 @@ impl Movements {
             "report-categories-one",
             "office-seats",
             "report-revenue",
-            "order-money-back",
+            "report-returned",
             "plan-currency",
             "report-net",
             "order",

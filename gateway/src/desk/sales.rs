@@ -1,10 +1,11 @@
 //! What a showtime has sold, and who comes.
 
+use super::last_names::last_name;
 use super::seat_words::write_places;
 use super::state::Desk;
 use crate::ground::fault::{Fault, no_such_showtime};
 use crate::ground::spreadsheet::{Cell, Table, word};
-use crate::mirror::{OnTheBill, Showtime};
+use crate::mirror::{Layout, OnTheBill, Showtime};
 use crate::tokens::Caller;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -12,8 +13,8 @@ use jiff::{Span, Timestamp as Instant};
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BoughtView, Calls, Money, OrderFilter, OrderId, OrderState, Places, SalesView, ShardAnswer, ShardQuery, ShowtimeId,
-    Timestamp, plain,
+    BoughtView, Calls, Money, OrderFilter, OrderId, OrderState, Places, SEAT_WHEELCHAIR, SalesView, ShardAnswer,
+    ShardQuery, ShowtimeId, Timestamp, plain,
 };
 use vestibule_web::Language;
 
@@ -66,7 +67,7 @@ pub(crate) struct Guest {
     pub(crate) places: Places,
 }
 
-/// The guests of a showtime, by name; those without a name by address.
+/// The guests of a showtime, by last name; those without a name by address.
 pub(crate) struct Guests {
     pub(crate) showtime: Arc<Showtime>,
     pub(crate) bill: Option<Arc<OnTheBill>>,
@@ -150,7 +151,11 @@ impl Desk {
         list.truncate(GUESTS_MAX);
         // Sorted outside the async workers: a long list would hold up other requests.
         let list = self.file_work.run(move || {
-            list.sort_by_cached_key(|guest| (plain(guest.name.as_ref().unwrap_or(&guest.email)), guest.order));
+            list.sort_by_cached_key(|guest| {
+                let name = guest.name.as_deref();
+                let last = name.and_then(|name| name.get(last_name(name))).unwrap_or(&guest.email);
+                (plain(last), plain(name.unwrap_or_default()), guest.order)
+            });
             list
         });
         let list = list.await?;
@@ -173,6 +178,7 @@ fn days_until(now: Timestamp, zone: &TimeZone) -> Result<Vec<(Date, Timestamp)>,
 impl Guests {
     /// As a table for a file, one line for each order.
     pub(crate) fn table(&self, language: Language) -> Table {
+        let wheelchairs = wheelchair_spaces(&self.showtime.layout);
         let rows = self.list.iter().map(|guest| {
             let places = write_places(&guest.places, &self.showtime.layout);
             vec![
@@ -181,11 +187,29 @@ impl Guests {
                 Cell::Text(places.join("; ")),
                 Cell::Number(quantity(&guest.places).into()),
                 Cell::Text(guest.order.to_string()),
+                Cell::Text(
+                    guest.name.as_deref().and_then(|name| name.get(last_name(name))).unwrap_or_default().to_owned(),
+                ),
+                Cell::Number(wheelchairs(&guest.places).into()),
             ]
         });
-        let heads = ["pass-name", "office-email", "office-seats", "guests-quantity", "order"];
+        let heads = [
+            "pass-name",
+            "office-email",
+            "office-seats",
+            "guests-quantity",
+            "order",
+            "guests-last-name",
+            "guests-wheelchairs",
+        ];
         Table { heads: heads.map(|id| word(id, language)).into(), rows: rows.collect(), language }
     }
+}
+
+/// Counts the wheelchair spaces among places of this layout.
+pub(crate) fn wheelchair_spaces(layout: &Layout) -> impl Fn(&Places) -> u32 + use<> {
+    let spaces: Vec<bool> = layout.map.seats().map(|seat| seat.flags & SEAT_WHEELCHAIR != 0).collect();
+    move |places| places.seats.iter().map(|seat| u32::from(spaces.get(seat.0 as usize) == Some(&true))).sum()
 }
 
 /// The number of seats and places.

@@ -1,23 +1,29 @@
 //! Figures, sales and guests, as JSON and as files for a spreadsheet.
 
-use crate::desk::{Desk, Guests};
-use crate::ground::spreadsheet::{Kind, Table};
+use crate::desk::{COMPARED_MAX, Desk, Guests, ShowDemand};
+use crate::ground::spreadsheet::{Kind, Table, word};
+use crate::ground::zones;
 use crate::http::answers::json;
 use crate::http::extract::{Id, Query};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
+use crate::mirror::Showtime;
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
 use std::sync::Arc;
 use vestibule_api::bodies::reports::{
-    CategoryReport, GuestList, GuestOfShow, LetInReport, LineReport, MoneyOfDay, PlacesInArea, ReturnedBody,
-    SaleReport, SalesBody, SoldBody,
+    CategoryReport, FiguresBody, FiguresList, FiguresStep, GuestList, GuestOfShow, LetInReport, LineReport, MoneyOfDay,
+    PlacesInArea, ReturnedBody, SaleReport, SalesBody, SoldAfter, SoldBody, SoldWithin,
 };
 use vestibule_api::money::MoneyBody;
 use vestibule_api::time::Time;
-use vestibule_engine::{QueueReport, ShowtimeId};
+use vestibule_engine::{Demand, QueueReport, ShowtimeId, plain};
+use vestibule_web::Language;
+
+/// The most characters of a title in the name of a file.
+const TITLE_LEN_MAX: usize = 60;
 
 /// `GET /showtimes/{id}/report`
 pub(super) async fn figures(
@@ -57,6 +63,71 @@ pub(super) async fn figures(
     json(StatusCode::OK, &body)
 }
 
+/// `GET /showtimes/{id}/figures`
+pub(super) async fn demand(
+    State(desk): State<Arc<Desk>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    ReaderLanguage(language): ReaderLanguage,
+    query: Query,
+) -> Result<Response, Problem> {
+    let kind = kind(&query)?;
+    let found = desk.see_demand(caller, id).await?;
+    let Some(kind) = kind else { return json(StatusCode::OK, &figures_body(&found)) };
+    let name = name_of(&desk, "figures", language, &found.showtime).await;
+    file(&desk, move || ShowDemand::table(&[found], language), kind, &name).await
+}
+
+/// `GET /figures`: those of several showtimes.
+pub(super) async fn compare(
+    State(desk): State<Arc<Desk>>,
+    caller: Caller,
+    ReaderLanguage(language): ReaderLanguage,
+    query: Query,
+) -> Result<Response, Problem> {
+    let (kind, house) = (kind(&query)?, caller.organiser()?.organisation()?);
+    let ids = match query.text("showtimeIds") {
+        Some(ids) => ids.split(',').map(|id| id.trim().parse()).collect::<Result<_, _>>().map_err(|_| {
+            Problem::malformed("showtimeIds: ids of showtimes, with commas between them").with("field", "showtimeIds")
+        })?,
+        None => desk.showtimes_to_come(house).await?.into_iter().take(COMPARED_MAX).map(|(id, _)| id).collect(),
+    };
+    let found = desk.compare_demand(caller, ids).await?;
+    let Some(kind) = kind else {
+        return json(StatusCode::OK, &FiguresList { items: found.iter().map(figures_body).collect() });
+    };
+    let name = slug(&format!("{} {}", word("figures", language), zones::day(desk.clock.now(), &zones::named(None))));
+    file(&desk, move || ShowDemand::table(&found, language), kind, &name).await
+}
+
+fn figures_body(found: &ShowDemand) -> FiguresBody {
+    let demand = &found.demand;
+    let steps = found.steps().into_iter().map(|step| FiguresStep {
+        step: step.name,
+        reached: step.reached,
+        still: step.stage.still,
+        gave_up: step.stage.gave_up,
+    });
+    let within = Demand::SPANS.into_iter().zip(demand.sold_within);
+    let after = Demand::PERCENTS.into_iter().zip(found.sold_after_secs());
+    let [gross, returned, net] = found.money().map(MoneyBody::from);
+    FiguresBody {
+        showtime_id: found.showtime.id().to_string(),
+        title: found.bill.event.details.title.clone(),
+        starts_at: Time(found.showtime.info.starts_at),
+        steps: steps.collect(),
+        paid_outside_queue: found.paid_outside(),
+        for_sale: demand.for_sale,
+        sold: demand.sold,
+        opened_at: demand.opened_at.map(Time),
+        sold_within: within.map(|(span, quantity)| SoldWithin { seconds: span.0 / 1_000, quantity }).collect(),
+        sold_after: after.map(|(percent, seconds)| SoldAfter { percent, seconds }).collect(),
+        gross,
+        returned,
+        net,
+    }
+}
+
 /// `GET /showtimes/{id}/sales`: by day, channel and category.
 pub(super) async fn sales(
     State(desk): State<Arc<Desk>>,
@@ -68,7 +139,8 @@ pub(super) async fn sales(
     let kind = kind(&query)?;
     let movements = desk.see_movements(caller, id).await?;
     if let Some(kind) = kind {
-        return file(&desk, move || movements.table(language), kind, "sales", id).await;
+        let name = name_of(&desk, "report-sales", language, &movements.showtime).await;
+        return file(&desk, move || movements.table(language), kind, &name).await;
     }
     let days = movements.by(|movement| movement.day).into_iter().map(|(day, sums)| {
         let [gross, returned, net] = movements.money(sums).map(MoneyBody::from);
@@ -92,7 +164,7 @@ pub(super) async fn sales(
     json(StatusCode::OK, &SalesBody { items: items.collect(), returned: returned.collect(), days })
 }
 
-/// `GET /showtimes/{id}/guests`: the guests, by name.
+/// `GET /showtimes/{id}/guests`: the guests, by last name.
 pub(super) async fn guests(
     State(desk): State<Arc<Desk>>,
     Id(id): Id<ShowtimeId>,
@@ -103,7 +175,8 @@ pub(super) async fn guests(
     let kind = kind(&query)?;
     let guests = desk.see_guests(caller, id).await?;
     if let Some(kind) = kind {
-        return file(&desk, move || guests.table(language), kind, "guests", id).await;
+        let name = name_of(&desk, "guests", language, &guests.showtime).await;
+        return file(&desk, move || guests.table(language), kind, &name).await;
     }
     desk.file_work.run(move || list(&guests)).await?
 }
@@ -137,17 +210,34 @@ fn kind(query: &Query) -> Result<Option<Kind>, Problem> {
     }
 }
 
+/// The name of a file about a showtime, such as `sales-hamlet-2026-12-24-1930`. `what` is the id of a text.
+async fn name_of(desk: &Desk, what: &str, language: Language, showtime: &Showtime) -> String {
+    let (what, info) = (word(what, language), &showtime.info);
+    let named = desk.on_the_bill(info.event).await.ok().and_then(|bill| {
+        let at = zones::local(info.starts_at, &zones::named(bill.zone(info.venue)))?;
+        let title: String = bill.event.details.title.chars().take(TITLE_LEN_MAX).collect();
+        Some(format!("{title} {} {:02}{:02}", at.date(), at.hour(), at.minute()))
+    });
+    slug(&format!("{what} {}", named.unwrap_or_else(|| showtime.id().to_string())))
+}
+
+/// Small Latin letters and digits, with a dash for everything else: any header and any file system takes them.
+fn slug(text: &str) -> String {
+    let text = plain(text);
+    let words = text.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+    words.collect::<Vec<_>>().join("-")
+}
+
 /// Writes a file. It may take a second, so it does not run where tokens are signed: buyers wait for those.
 async fn file(
     desk: &Desk,
     table: impl FnOnce() -> Table + Send + 'static,
     kind: Kind,
     name: &str,
-    id: ShowtimeId,
 ) -> Result<Response, Problem> {
     let now = desk.clock.now();
     let bytes = desk.file_work.run(move || table().write(kind, now)).await??;
-    let name = format!("attachment; filename=\"{name}-{id}.{}\"", kind.as_str());
+    let name = format!("attachment; filename=\"{name}.{}\"", kind.as_str());
     let headers = [
         (header::CONTENT_TYPE, HeaderValue::from_static(kind.content_type())),
         (header::CONTENT_DISPOSITION, HeaderValue::from_str(&name).map_err(Problem::internal)?),

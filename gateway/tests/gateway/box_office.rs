@@ -149,14 +149,14 @@ async fn the_box_office_gives_a_seat_back_changes_the_address_and_makes_a_link()
     assert!(office.page.status == 422 && office.page.says("Nothing was chosen."), "{}", office.page.html);
     office.submit(&format!("{path}/refund"), &[("seat", "Stalls-A-1"), ("reason", "ill")]).await;
     // Money that was sent cannot be fetched back, so there is a confirmation first.
-    for text in ["Give this money back?", "€50", "Stalls A 1"] {
+    for text in ["Confirm this refund", "€50", "Stalls A 1"] {
         assert!(office.page.says(text), "{text}: {}", office.page.html);
     }
     let due = world.get(&format!("/orders/{id}")).token(&own).send().await.expect(StatusCode::OK);
     assert_eq!(due["refundDue"]["amount"], 0);
     office.submit(&format!("{path}/refund"), &[]).await;
     assert!(
-        office.page.says("The money goes back.") && office.page.says("Returned: Stalls A 1"),
+        office.page.says("The refund is on its way.") && office.page.says("Tickets cancelled: Stalls A 1"),
         "{}",
         office.page.html
     );
@@ -179,13 +179,13 @@ async fn the_box_office_gives_a_seat_back_changes_the_address_and_makes_a_link()
     office.open(&theirs).await;
     office.submit(&format!("{theirs}/refund"), &[("places", "2")]).await;
     office.submit(&format!("{theirs}/refund"), &[]).await;
-    assert!(office.page.says("Returned: Standing × 2"), "{}", office.page.html);
+    assert!(office.page.says("Tickets cancelled: Standing × 2"), "{}", office.page.html);
     office.open(&path).await;
 
     office.submit(&format!("{path}/address"), &[("email", "ann.example.org")]).await;
     assert!(office.page.status == 422 && office.page.says("There is no @ in this address."), "{}", office.page.html);
     office.submit(&format!("{path}/address"), &[("email", " ann@example.org ")]).await;
-    assert!(office.page.says("The order is changed."));
+    assert!(office.page.says("The order has been updated."));
     assert_eq!(find(&world, &own, "q=ann@").await.0, ["ann@example.org"]);
 
     // The link opens the tickets on a new device, and nothing else.
@@ -219,7 +219,7 @@ async fn several_orders_are_given_back_at_once_and_each_answers_for_itself() {
     office.submit("/organiser/orders/refunds", &[]).await;
     assert!(office.page.status == 422 && office.page.says("Nothing was chosen."), "{}", office.page.html);
     office.submit("/organiser/orders/refunds", &ticked).await;
-    for text in ["b1@example.org", "€100", "nothing can go back"] {
+    for text in ["b1@example.org", "€100", "nothing to refund"] {
         assert!(office.page.says(text), "{text}: {}", office.page.html);
     }
     let orders = world.get("/orders?state=completed").token(&own).send().await.expect(StatusCode::OK);
@@ -228,8 +228,8 @@ async fn several_orders_are_given_back_at_once_and_each_answers_for_itself() {
     // A double click is one request.
     for _ in 0..2 {
         office.send("POST", "/organiser/orders/refunds", body.clone()).await;
-        assert_eq!(office.page.html.matches("its money goes back").count(), 2, "{}", office.page.html);
-        assert_eq!(office.page.html.matches("it had gone back before").count(), 1);
+        assert_eq!(office.page.html.matches("refund on its way").count(), 2, "{}", office.page.html);
+        assert_eq!(office.page.html.matches("already refunded").count(), 1);
     }
     let orders = world.get("/orders").token(&own).send().await.expect(StatusCode::OK);
     let due = orders["items"].as_array().unwrap().iter();
@@ -318,14 +318,14 @@ async fn files_say_what_the_page_says_in_the_language_of_the_house() {
         String::from_utf8(answer.body.to_vec()).unwrap().trim_start_matches('\u{feff}').replace('\r', "")
     };
     expect![[r#"
-        "Day","Channel","Price","Seats","Revenue","Money back","Currency","Net","Order"
-        "2026-11-20","For everybody","Stalls",2,100.00,0.00,"EUR",100.00,"order_0008000000001"
-        "2026-11-20","For everybody","Money back, on its way",-1,0.00,50.00,"EUR",-50.00,"order_0008000000001"
+        "Day","Allocation","Price band","Seats","Gross sales","Refunded","Currency","Net sales","Order"
+        "2026-11-20","General sale","Stalls",2,100.00,0.00,"EUR",100.00,"order_0008000000001"
+        "2026-11-20","General sale","Refund pending",-1,0.00,50.00,"EUR",-50.00,"order_0008000000001"
     "#]]
     .assert_eq(&read("en").await);
     let german = read("de-AT,en;q=0.5").await;
-    assert!(german.starts_with(r#""Tag";"Kanal";"Preis";"Plätze""#), "{german}");
-    assert!(german.contains("Für alle"), "{german}");
+    assert!(german.starts_with(r#""Tag";"Kontingent";"Preisgruppe";"Plätze""#), "{german}");
+    assert!(german.contains("Freier Verkauf"), "{german}");
     let sales = world.get(&format!("/showtimes/{showtime}/sales")).token(&own).send().await.expect(StatusCode::OK);
     assert_eq!(sales["returned"], json!([{"day": "2026-11-20", "channel": null, "amount": support::eur(5_000)}]));
 }
@@ -378,14 +378,14 @@ async fn an_order_has_the_name_of_whoever_buys() {
         &format!("/organiser/showtimes/{showtime}/guests"),
     ] {
         office.open(path).await;
-        assert!(office.page.says("=Siobhán &lt;b&gt;Byrne"), "{path}: {}", office.page.html);
+        assert!(office.page.says("=Siobhán ") && office.page.says("&lt;b&gt;Byrne"), "{path}: {}", office.page.html);
     }
 
     let path = format!("/organiser/orders/{id}");
     office.open(&path).await;
     office.submit(&format!("{path}/address"), &[("email", "a@example.org"), ("name", "Ann O\u{2019}Byrne")]).await;
     assert!(
-        office.page.says("The order is changed.") && office.page.says("Ann O\u{2019}Byrne"),
+        office.page.says("The order has been updated.") && office.page.says("Ann O\u{2019}Byrne"),
         "{}",
         office.page.html
     );
@@ -434,7 +434,7 @@ async fn seats_are_kept_back_in_words() {
     };
     let keep = [("words", "Stalls A\r\ncircle a 2-3"), ("reason", "<b>critics"), ("channel", "press"), ("do", "keep")];
     office.submit(&path, &keep).await;
-    assert!(office.page.says("These seats are kept back now."), "{}", office.page.html);
+    assert!(office.page.says("The seats are now held."), "{}", office.page.html);
     assert!(
         office.page.says("Stalls A 1–3 and Circle A 2, 3") && !office.page.says("<b>critics"),
         "{}",
@@ -443,11 +443,7 @@ async fn seats_are_kept_back_in_words() {
     assert_eq!(state(), "Circle-A-2 Circle-A-3 Stalls-A-1 Stalls-A-2 Stalls-A-3");
 
     office.submit(&path, &[("words", "Stalls Z"), ("reason", "typo"), ("do", "keep")]).await;
-    assert!(
-        office.page.status == 422 && office.page.says("which seats this line means: Stalls Z"),
-        "{}",
-        office.page.html
-    );
+    assert!(office.page.status == 422 && office.page.says("cannot find these seats: Stalls Z"), "{}", office.page.html);
     assert!(office.page.says("value=\"typo\""), "what was typed stays");
     office.submit(&path, &[("words", "Stalls A 1"), ("do", "release")]).await;
     assert_eq!(state(), "Circle-A-2 Circle-A-3 Stalls-A-2 Stalls-A-3");
@@ -458,7 +454,7 @@ async fn seats_are_kept_back_in_words() {
     assert!(critic.open(link.strip_prefix(ORIGIN).unwrap()).await.says("This code opens") || critic.page.status == 200);
     office.open(&path).await;
     office.submit(&format!("{path}/release"), &[]).await;
-    assert!(office.page.says("No numbered seat is kept back."), "{}", office.page.html);
+    assert!(office.page.says("No numbered seats are held."), "{}", office.page.html);
     assert_eq!(state(), "");
 }
 
@@ -473,12 +469,12 @@ async fn seats_put_on_sale_by_a_slip_are_kept_back_again() {
     let keep = [("words", "Stalls A"), ("reason", "critics"), ("channel", "press"), ("do", "keep")];
     office.submit(&path, &keep).await;
     office.submit(&format!("{path}/release"), &[]).await;
-    assert!(office.page.says("These seats are on sale again."), "{}", office.page.html);
+    assert!(office.page.says("The seats are back on sale."), "{}", office.page.html);
     buy(&world, &showtime, json!({"seats": ["Stalls-A-2"]}), "ann@example.org").await;
     // The first form is that of "Undo".
     office.submit(&path, &[("do", "keep")]).await;
     assert_eq!(office.page.status, 200);
-    assert!(office.page.says("Sold or being bought: Stalls A 2."), "{}", office.page.html);
+    assert!(office.page.says("Already sold or in a basket: Stalls A 2."), "{}", office.page.html);
     let blocks = world.get(&format!("/showtimes/{showtime}/blocks")).token(&world.organizer().await).send().await;
     let kept = json!({"reason": "critics", "channel": "press", "seats": ["Stalls-A-1", "Stalls-A-3"]});
     assert_eq!(blocks.expect(StatusCode::OK)["items"], json!([kept]));
@@ -519,9 +515,9 @@ async fn guests_with_one_address_buy_no_more_than_one_person() {
     assert_eq!(shown().await["limitByAddress"], true);
     let mut office = signed_in(&world, "Theatre Royal").await;
     office.open(&path).await;
-    assert!(office.page.says("with one e-mail address together"), "{}", office.page.html);
+    assert!(office.page.says("across all orders with the same email address"), "{}", office.page.html);
     office.submit(&format!("{path}/addresses"), &[("count", "no")]).await;
-    assert!(office.page.status == 200 && office.page.says("can buy more with one"), "{}", office.page.html);
+    assert!(office.page.status == 200 && office.page.says("can buy more with the same"), "{}", office.page.html);
     assert_eq!(shown().await["limitByAddress"], Value::Null);
     order("Circle-A-1").await.expect(StatusCode::CREATED);
 }
@@ -549,5 +545,5 @@ async fn a_large_house_is_told_whole() {
     office.open(&format!("/organiser/showtimes/{showtime}/guests")).await;
     assert_eq!(office.page.html.matches("@example.org").count(), 1_200);
     office.open("/organiser/orders").await;
-    assert!(office.page.says("name=\"order\"") && office.page.says("cursor="), "{}", office.page.html);
+    assert!(office.page.says("name=\"order\"") && office.page.says("name=\"more\""), "{}", office.page.html);
 }

@@ -141,7 +141,7 @@ async fn a_sale_that_replaces_another_leaves_its_buyers_their_seats() {
     assert!(ann.open(&format!("/organiser/showtimes/{new}/guests")).await.says(&format!("{old}/guests")));
     assert!(ann.open(&format!("/organiser/showtimes/{new}/seats")).await.says("Sold in the earlier sale"));
     let console = ann.open(&format!("/organiser/showtimes/{old}")).await.html.clone();
-    assert!(console.contains("Another sale has taken its place") && !console.contains("value=\"open\""), "{console}");
+    assert!(console.contains("This sale has been replaced") && !console.contains("value=\"open\""), "{console}");
     world.cluster.audit();
 }
 
@@ -184,12 +184,12 @@ async fn the_review_asks_which_show_takes_place() {
     let mut ann = signed_in(&world, HOUSE).await;
     let publish = format!("/organiser/drafts/{draft}/publish");
     ann.open(&format!("/organiser/drafts/{draft}/review")).await.expect(200, "planner");
-    assert!(ann.page.says("This house has a show then. Replace it?"), "{}", ann.page.html);
+    assert!(ann.page.says("This venue already has a show at that time. Replace it?"), "{}", ann.page.html);
     ann.submit(&publish, &[]).await.expect(409, "planner");
     let field = format!("other-{old}");
     assert!(ann.page.says(&format!("name=\"{field}\" value=\"replace\"")), "{}", ann.page.html);
     ann.submit(&publish, &[(&field, "replace")]).await.expect(200, "console");
-    assert!(ann.page.says("it opens by itself at its time"), "{}", ann.page.html);
+    assert!(ann.page.says("the sale opens automatically"), "{}", ann.page.html);
     let status = world.get(&format!("/showtimes/{old}/queue")).send().await.expect(StatusCode::OK);
     assert_eq!(status["state"], "closed");
     world.pass(Duration::from_secs(10)).await;
@@ -212,8 +212,12 @@ async fn a_sale_does_not_open_at_once_unasked() {
     let by_json = world.post(&format!("/showtimes/{draft}/publish")).token(&token);
     assert_eq!(by_json.send().await.expect_problem(409, "opening_passed")["field"], "sale.opensAt");
     ann.submit(&publish, &[]).await.expect(409, "planner");
-    assert!(ann.page.says("The opening has passed") && ann.page.says("Put on sale and open now"), "{}", ann.page.html);
-    assert!(ann.page.says("nothing is drawn"), "{}", ann.page.html);
+    assert!(
+        ann.page.says("The opening time has passed") && ann.page.says("Publish and open the sale now"),
+        "{}",
+        ann.page.html
+    );
+    assert!(ann.page.says("there is no draw"), "{}", ann.page.html);
     ann.submit(&publish, &[]).await.expect(200, "console");
     assert!(ann.page.says("the sale is open"), "{}", ann.page.html);
 
@@ -255,7 +259,7 @@ async fn an_old_page_does_not_bring_old_settings_back() {
     ann.submit(&path, &form("2026-11-22T09:00", "6")).await.expect(200, "other");
     bob.submit(&path, &form("2026-11-21T09:00", "4")).await.expect(412, "other");
     assert!(
-        bob.page.says("Somebody has changed this") && bob.page.says("<bdi>2026-11-22 09:00</bdi>"),
+        bob.page.says("Someone else has changed this") && bob.page.says("<bdi>2026-11-22 09:00</bdi>"),
         "{}",
         bob.page.html
     );
@@ -444,7 +448,7 @@ async fn a_second_plan_of_one_hall_does_not_sell_the_evening_again_unasked() {
     let draft = created(&world, &token, &with(&planned(&world, &token).await, later)).await;
     let (mut ann, publish) = (signed_in(&world, HOUSE).await, format!("/organiser/drafts/{draft}/publish"));
     ann.open(&format!("/organiser/drafts/{draft}/review")).await;
-    assert!(ann.page.says("another seating plan") && !ann.page.says("value=\"replace\""), "{}", ann.page.html);
+    assert!(ann.page.says("a different seating plan") && !ann.page.says("value=\"replace\""), "{}", ann.page.html);
     ann.submit(&publish, &[]).await.expect(409, "planner");
     ann.submit(&publish, &[(&format!("other-{old}"), "beside")]).await.expect(200, "console");
 }

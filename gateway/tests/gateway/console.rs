@@ -42,9 +42,9 @@ async fn who_was_let_in_when_is_counted_and_not_reckoned() {
     };
     let mut ann = signed_in(&world, HOUSE).await;
     ann.open(&path).await.expect(200, "console");
-    assert!(!ann.page.says("Let in each minute</h2>"), "nobody can be let in yet");
+    assert!(!ann.page.says("Admitted per minute</h2>"), "nobody can be let in yet");
     ann.submit(&format!("{path}/line"), &[("order", "open")]).await.expect(200, "console");
-    assert_eq!(figure(&ann, "Let in"), "0");
+    assert_eq!(figure(&ann, "Admitted"), "0");
     // Three are admitted at once because nobody waits. That must not be shown as a rate of 600 a minute.
     for buyer in 0..3 {
         let token = world.guest().await;
@@ -57,8 +57,8 @@ async fn who_was_let_in_when_is_counted_and_not_reckoned() {
     let other = world.another_gateway().found_at(ORIGIN);
     let mut bob = ann.at(&other);
     bob.open(&path).await.expect(200, "console");
-    assert_eq!(figure(&bob, "Let in"), "3");
-    assert!(bob.page.says("Let in each minute</h2>") && bob.page.says("600: your limit"), "{}", bob.page.html);
+    assert_eq!(figure(&bob, "Admitted"), "3");
+    assert!(bob.page.says("Admitted per minute</h2>") && bob.page.says("600: your limit"), "{}", bob.page.html);
     assert_eq!(report().await["lastMinute"], 3);
     assert_eq!((&report().await["counts"], &report().await["stepSeconds"]), (&json!([3]), &json!(60)));
     ann.open(&path).await;
@@ -66,7 +66,7 @@ async fn who_was_let_in_when_is_counted_and_not_reckoned() {
     world.pass(Duration::from_secs(120)).await;
     ann.open(&path).await.expect(200, "console");
     ann.submit(&format!("{path}/line"), &[("order", "resume")]).await.expect(200, "console");
-    assert_eq!(figure(&ann, "Let in"), "0");
+    assert_eq!(figure(&ann, "Admitted"), "0");
     assert_eq!(report().await["counts"], json!([3]));
 }
 
@@ -79,7 +79,7 @@ async fn a_sale_that_was_opened_by_hand_waits_for_its_time_again() {
     let (path, of_buyers) = (format!("/organiser/showtimes/{showtime}"), format!("/showtimes/{showtime}"));
     let mut ann = signed_in(&world, HOUSE).await;
     ann.open(&path).await.expect(200, "console");
-    assert!(ann.page.says("You can undo it"), "{}", ann.page.html);
+    assert!(ann.page.says("You can undo this"), "{}", ann.page.html);
     ann.submit(&format!("{path}/line"), &[("order", "open")]).await.expect(200, "console");
     let (_, _, inside) = world.admitted(&showtime).await;
     let hold = |key: &'static str| {
@@ -88,7 +88,7 @@ async fn a_sale_that_was_opened_by_hand_waits_for_its_time_again() {
     };
     hold("early").send().await.expect(StatusCode::CREATED);
     let undo = ann.page.html.rsplit("class=\"toast\"").next().unwrap();
-    assert!(undo.contains("gives the seats back") && undo.contains("name=\"order\" value=\"wait\""), "{undo}");
+    assert!(undo.contains("unpaid seats are released") && undo.contains("name=\"order\" value=\"wait\""), "{undo}");
     ann.submit(&format!("{path}/line"), &[("order", "wait"), ("undo", "1")]).await.expect(200, "console");
     assert!(!ann.page.says("class=\"toast\"") && ann.page.says("Open the sale now"), "{}", ann.page.html);
     let now = status(&world, &showtime).await;
@@ -99,7 +99,7 @@ async fn a_sale_that_was_opened_by_hand_waits_for_its_time_again() {
     hold("late").send().await.expect_problem(409, "wrong_queue_state");
     assert_eq!(world.seats_in_truth(&showtime)["states"]["Stalls-A-1"], "available");
 
-    // The same by JSON. A draw is final, once it is made.
+    // The same by JSON. A draw cannot be undone, once it is made.
     let call = async |showtime: &str, order: &str, key: &str| {
         let call = world.post(&format!("/showtimes/{showtime}/queue/{order}")).token(&world.organizer().await);
         call.key(key).send().await
@@ -108,12 +108,12 @@ async fn a_sale_that_was_opened_by_hand_waits_for_its_time_again() {
     assert_eq!(call(&showtime, "wait", "2").await.expect(StatusCode::OK)["state"], "scheduled");
     let announced = world.showtime(json!({"method": "draw", "opensAt": "2026-11-21T09:00:00Z"})).await;
     ann.open(&format!("/organiser/showtimes/{announced}")).await.expect(200, "console");
-    assert!(ann.page.says("would come too late") && !ann.page.says("Open the sale now"), "{}", ann.page.html);
+    assert!(ann.page.says("would leave out people") && !ann.page.says("Open the sale now"), "{}", ann.page.html);
     assert_eq!(call(&announced, "open", "early").await.expect(StatusCode::OK)["state"], "open", "it is moved");
     let drawn = world.showtime(json!({"method": "draw"})).await;
     let path = format!("/organiser/showtimes/{drawn}");
     ann.open(&path).await.expect(200, "console");
-    assert!(ann.page.says("A draw is final"), "{}", ann.page.html);
+    assert!(ann.page.says("A draw cannot be undone"), "{}", ann.page.html);
     ann.submit(&format!("{path}/line"), &[("order", "open")]).await.expect(200, "console");
     assert!(!ann.page.says("class=\"toast\""), "{}", ann.page.html);
     call(&drawn, "wait", "3").await.expect_problem(409, "wrong_queue_state");
@@ -154,11 +154,11 @@ async fn a_sale_is_changed_on_a_page_as_by_json() {
     send(&[], 200).await;
     assert_eq!(sale().await, before, "what was not changed stays to the second");
     for (field, text, says) in [
-        ("opens", "2026-11-01T10:00", "This has passed."),
-        ("opens", "soon", "This is no date with a time."),
-        ("closes", "2026-11-21T08:59", "then it ends"),
+        ("opens", "2026-11-01T10:00", "This is in the past."),
+        ("opens", "soon", "Enter a date and a time."),
+        ("closes", "2026-11-21T08:59", "must end after that"),
         ("seats", "0", "whole number"),
-        ("choose", "", "This is needed."),
+        ("choose", "", "Please fill this in."),
         ("minutes", "121", "whole number"),
     ] {
         let html = send(&[(field, text)], 422).await;
@@ -169,7 +169,7 @@ async fn a_sale_is_changed_on_a_page_as_by_json() {
     let opens = as_it_is(&send(&[], 200).await, "opens");
     let later = opens.replace("2026-11-21", "2026-11-22");
     let html = send(&[("opens", &later), ("seats", "4"), ("choose", "7"), ("minutes", "3")], 200).await;
-    assert!(html.contains("Changed."), "{html}");
+    assert!(html.contains("Your changes are saved."), "{html}");
     let now = sale().await;
     assert_eq!((&now["opensAt"], &now["prequeueAt"]), (&json!("2026-11-22T09:00:00Z"), &json!("2026-11-22T08:30:00Z")));
     assert_eq!((&now["maxSeatsPerHold"], &now["maxSeatsPerBuyer"]), (&json!(4), &json!(4)));
@@ -184,7 +184,7 @@ async fn a_sale_is_changed_on_a_page_as_by_json() {
     }
     let html = ann.open(&path).await.html.clone();
     assert!(!html.contains("name=\"opens\"") && !html.contains("name=\"closes\""), "{html}");
-    assert_eq!(html.matches("This cannot be changed any more.").count(), 2);
+    assert_eq!(html.matches("This can no longer be changed.").count(), 2);
 }
 
 #[tokio::test(start_paused = true)]

@@ -248,7 +248,7 @@ async fn a_house_in_rows_goes_on_sale_step_by_step() {
     for sentence in [
         "Fri 27 November 2026, 9:30",
         "Fri 27 November 2026, 10:00",
-        "up to 6 seats, and 5 minutes to pay",
+        "up to 6 seats and has 5 minutes to pay",
         "€72.50",
         "€87,290",
     ] {
@@ -271,7 +271,7 @@ async fn a_house_in_rows_goes_on_sale_step_by_step() {
     // Copies it for another date, and then deletes the copy.
     ann.open("/organiser").await.expect(200, "evenings");
     ann.submit(&format!("/organiser/showtimes/{id}/copy"), &[]).await.expect(200, "planner");
-    assert!(ann.page.says("another evening of"));
+    assert!(ann.page.says("adding dates to"));
     let (copy, _) = ann.path.rsplit_once('/').unwrap();
     let copy = copy.to_owned();
     assert!(ann.open("/organiser?drafts=1").await.says(&copy));
@@ -389,7 +389,7 @@ async fn whoever_saves_second_is_told_what_the_first_changed() {
     bob.submit(&limits, &[("seats", "2"), ("minutes", "5")]).await.expect(200, "planner");
     let mine = [("seats", "4"), ("minutes", "9")];
     ann.submit(&limits, &mine).await.expect(412, "planner");
-    assert!(ann.page.says("Somebody has saved this draft") && ann.page.says("<bdi>2</bdi>"), "{}", ann.page.html);
+    assert!(ann.page.says("Someone else has saved this draft") && ann.page.says("<bdi>2</bdi>"), "{}", ann.page.html);
     // Fields that only Bob has changed have his values, and those that only Ann has changed have hers.
     assert!(ann.page.says("name=\"seats\" type=\"number\" min=\"1\" max=\"100\" value=\"2\""), "{}", ann.page.html);
     assert!(ann.page.says("name=\"minutes\" type=\"number\" min=\"1\" max=\"120\" value=\"9\""), "{}", ann.page.html);
@@ -421,7 +421,7 @@ async fn prices_are_in_the_money_of_the_house() {
     let mut ann = signed_in(&world, HOUSE).await;
     let page = ann.open(&format!("/organiser/drafts/{id}/house")).await.expect(200, "planner");
     assert!(
-        page.says("no. 1 of this name") && page.says("no. 2 of this name") && page.says("15 seats"),
+        page.says("no. 1 with this name") && page.says("no. 2 with this name") && page.says("15 seats"),
         "{}",
         page.html
     );
@@ -429,7 +429,7 @@ async fn prices_are_in_the_money_of_the_house() {
     let page = ann.open(&prices).await.expect(200, "planner");
     assert!(page.says("data-currency=\"GBP\" data-unit=\"100\" selected"), "{}", page.html);
     ann.submit(&prices, &[("currency", "GBP"), ("price-0", "€35")]).await.expect(422, "planner");
-    assert!(ann.page.says("in another currency"), "{}", ann.page.html);
+    assert!(ann.page.says("not the currency selected"), "{}", ann.page.html);
     ann.submit(&prices, &[("currency", "GBP"), ("price-0", "£35")]).await.expect(200, "planner");
     assert!(ann.path.ends_with("/prices") && ann.page.says("Circle has no price yet"), "{}", ann.page.html);
     ann.open(&format!("/organiser/drafts/{id}/review")).await.expect(200, "planner");
@@ -496,7 +496,7 @@ async fn a_time_that_comes_twice_is_asked_for() {
     ann.open(&path).await.expect(200, "planner");
     let night = [("title", "Club night"), ("date", "2027-10-31T01:30")];
     ann.submit(&path, &night).await.expect(422, "planner");
-    assert!(ann.page.says("This time comes twice") && ann.page.says("name=\"date-which\""), "{}", ann.page.html);
+    assert!(ann.page.says("This time occurs twice") && ann.page.says("name=\"date-which\""), "{}", ann.page.html);
     ann.submit(&path, &[night[0], night[1], ("date-which", "second")]).await.expect(200, "planner");
     let starts = async || {
         let seen = world.get(&format!("/showtimes/{id}")).token(&token).send().await.expect(StatusCode::OK);

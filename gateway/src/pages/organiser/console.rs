@@ -117,6 +117,9 @@ async fn draw(
         is_new,
     });
     visit.details.pace = typed("rate").zip(typed("inside")).map(|(rate, inside)| [rate, inside]);
+    // If this fails, only the areas are missing.
+    visit.details.areas =
+        desk.see_areas(caller, id).await.into_iter().flatten().map(super::seats::area_places).collect();
     visit.details.successor = successor.map(|successor| successor.to_string());
     (visit.details.seen, visit.details.theirs) = (seen, theirs);
     let status = match (&refused, form) {

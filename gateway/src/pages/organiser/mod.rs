@@ -4,9 +4,11 @@
 //! `console`: one showtime while it sells, with its `course` over time. `orders`: finds orders, and `order`: shows one
 //! of them, with the `question` before a refund. `report`: sales and guests. `seats`: blocked seats. `terms`: the
 //! settings of a sale that can be changed later. `seen`: tells of changes that somebody else has made meanwhile.
+//! `demand`: how far buyers got and how fast shows sold.
 
 pub(super) mod console;
 mod course;
+pub(super) mod demand;
 pub(super) mod evenings;
 mod fields;
 mod figures;

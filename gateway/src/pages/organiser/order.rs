@@ -15,9 +15,13 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
-use vestibule_engine::{BUYER_LEN_MAX, Money, OrderId, OrderState, OrderView, PaymentOutcome, Places, Timestamp};
+use vestibule_engine::{
+    BUYER_LEN_MAX, Money, OrderChanged, OrderId, OrderNote, OrderState, OrderView, PaymentOutcome, Places, Timestamp,
+};
 use vestibule_web::View;
-use vestibule_web::views::{Fact, FieldProblem, Happened, HouseOrder, OrderDone, SavedField, TicketLink, Typed};
+use vestibule_web::views::{
+    Fact, FieldProblem, Happened, HouseOrder, Moment, Noted, OrderDone, SavedField, TicketLink, Typed,
+};
 
 fn path_of(id: OrderId) -> String {
     format!("/organiser/orders/{id}")
@@ -32,6 +36,8 @@ struct Extras {
     typed: Option<(String, String)>,
     /// What somebody else has changed since the page was opened.
     theirs: Option<Vec<SavedField>>,
+    /// Whether something was refunded since the page was opened.
+    is_outdated: bool,
     refused: Option<Problem>,
 }
 
@@ -57,6 +63,11 @@ pub(crate) async fn refund(Id(id): Id<OrderId>, caller: Caller, visit: Visit, fo
         refused = Some(Problem::new(Code::NothingChosen, "no seat was ticked"));
     }
     if refused.is_none() && form.text("sure").is_empty() {
+        // Places of an area have no names, so only the amount tells that a colleague was faster.
+        let (here, _) = patiently(|| desk.see_bought(caller, id)).await?;
+        if form.parsed::<i64>("left").is_some_and(|seen| left_of(&here.order).amount < seen) {
+            return draw(id, caller, visit, Extras { is_outdated: true, ..Extras::default() }).await;
+        }
         let plan = || desk.preview_refund(caller, id, &parts, keeps_places, form.text("reason"));
         return match patiently(plan).await {
             Ok(plan) => ask(caller, visit, &form, vec![refund_row(&desk, plan).await], path_of(id)).await,
@@ -170,6 +181,14 @@ async fn draw(id: OrderId, caller: Caller, mut visit: Visit, extras: Extras) -> 
     let field = |field: &str, value: String| Typed { problem: (wrong == field).then(|| fault(field, &value)), value };
     let (email, called) = (field("email", email), field("name", called));
     let is_beside = email.problem.is_some() || called.problem.is_some();
+    let is_gone = |problem: &Problem| {
+        let has_refund = order.refunded.amount + order.refund_due.amount > 0 || refunded != Places::default();
+        has_refund && matches!(problem.code(), Code::NotInOrder | Code::WrongOrderState | Code::MoreThanDue)
+    };
+    visit.details.office.is_refunded_before = extras.is_outdated || extras.refused.as_ref().is_some_and(is_gone);
+    let notes = patiently(|| desk.notes_of(&order)).await?;
+    visit.details.office.notes = notes.into_iter().filter_map(|note| noted(note, &history, &at)).collect();
+    let is_beside = is_beside || visit.details.office.is_refunded_before;
     let notice = extras.refused.as_ref().filter(|_| !is_beside).and_then(notice_of);
     visit.details.seen = marks(&fields(&order.email, name.as_deref()));
     visit.details.theirs = extras.theirs;
@@ -191,6 +210,7 @@ async fn draw(id: OrderId, caller: Caller, mut visit: Visit, extras: Extras) -> 
     let status = match &extras.refused {
         Some(problem) => problem.status(),
         None if visit.details.theirs.is_some() => StatusCode::PRECONDITION_FAILED,
+        None if extras.is_outdated => StatusCode::CONFLICT,
         None => StatusCode::OK,
     };
     let settings = FrameSettings {
@@ -207,12 +227,27 @@ fn left(order: &OrderView) -> Option<Money> {
     (order.state == OrderState::Completed && has_places).then(|| left_of(order))
 }
 
+/// A note, and its place in the history: before the money that it has sent back, and after the purchase.
+fn noted(note: OrderNote, history: &[Happened], at: &dyn Fn(Timestamp) -> Moment) -> Option<Noted> {
+    let (what, amount, text) = match note.change {
+        OrderChanged::Refunded { amount, reason } => ("refunded", Some(money(amount)), reason),
+        OrderChanged::Readdressed { from } => ("readdressed", None, from),
+        OrderChanged::Renamed { from: Some(from) } => ("renamed", None, from),
+        OrderChanged::Renamed { from: None } => ("named", None, String::new()),
+        _ => return None,
+    };
+    let at = at(note.at);
+    let is_earlier = |happened: &&Happened| match (&happened.what, &happened.at) {
+        (Fact::CameIn { .. } | Fact::Ordered { .. }, _) => true,
+        (Fact::Paid { .. } | Fact::Declined { .. }, Some(then)) => then.millis <= at.millis,
+        (_, then) => then.as_ref().is_some_and(|then| then.millis < at.millis),
+    };
+    let after = history.iter().take_while(is_earlier).count() as u64;
+    Some(Noted { what: what.to_owned(), amount, text, at, after })
+}
+
 /// The history of an order, the oldest entry first. Entries without a known time are at the end.
-fn happened(
-    order: &OrderView,
-    returned: Vec<String>,
-    at: &dyn Fn(Timestamp) -> vestibule_web::views::Moment,
-) -> Vec<Happened> {
+fn happened(order: &OrderView, returned: Vec<String>, at: &dyn Fn(Timestamp) -> Moment) -> Vec<Happened> {
     let mut history =
         vec![Happened { what: Fact::Ordered { channel: order.channel.clone() }, at: Some(at(order.placed_at)) }];
     let mut payments: Vec<_> = order.payments.iter().collect();

@@ -13,40 +13,66 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use http::StatusCode;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::words::order_state;
 use vestibule_engine::{OrderId, OrderState, OrderView};
 use vestibule_web::View;
-use vestibule_web::views::{FoundOrder, FoundOrders, Outcome, Search, Standing};
+use vestibule_web::views::{FoundOrder, FoundOrders, Outcome, Search, Standing, Ticks};
 
-/// The number of orders on a page, which is also the most that are refunded at once.
+/// The number of orders on a page.
 const PAGE_LEN: u32 = 50;
+/// The most orders that are refunded at once.
+const TICKED_MAX: usize = 500;
 /// How many refunds run at the same time.
 const AT_ONCE: usize = 4;
+
+/// What a page shows besides the orders that are found.
+#[derive(Default)]
+struct Extras {
+    cursor: Option<String>,
+    /// On this page and on earlier ones.
+    ticked: Vec<OrderId>,
+    /// Whether all of this page are ticked as well.
+    ticks_all: bool,
+    outcomes: Vec<Outcome>,
+    refused: Option<Problem>,
+}
 
 /// `GET /organiser/orders`
 pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<Response, Problem> {
     let typed = |name: &str| query.text(name).unwrap_or_default().to_owned();
     let search = Search { q: typed("q"), showtime: typed("showtime"), state: typed("state") };
     let cursor = query.text("cursor").map(str::to_owned);
-    draw(caller, visit, search, cursor, Vec::new(), None).await
+    draw(caller, visit, search, Extras { cursor, ..Extras::default() }).await
 }
 
 /// `POST /organiser/orders/refunds`: asks for confirmation first. Then each order is refunded by itself, and has its
-/// own result.
+/// own result. The buttons that tick all, untick all and show more send the same form, so that no tick is lost.
 pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> Result<Response, Problem> {
     let desk = visit.desk.clone();
     let typed = |name: &str| form.text(name).to_owned();
     let search = Search { q: typed("q"), showtime: typed("showtime"), state: typed("state") };
     let reason = typed("reason");
-    let orders: Vec<OrderId> =
-        form.all("order").iter().filter_map(|id| id.parse().ok()).take(PAGE_LEN as usize).collect();
+    let mut orders: Vec<OrderId> = form.all("order").iter().filter_map(|id| id.parse().ok()).collect();
+    let mut seen = BTreeSet::new();
+    orders.retain(|id| seen.insert(*id));
+    if orders.len() > TICKED_MAX {
+        return Err(Problem::malformed(format!("{TICKED_MAX} orders at most are refunded at once")));
+    }
+    if form.has("more") || form.has("tick") {
+        let cursor = Some(typed(if form.has("more") { "more" } else { "cursor" })).filter(|cursor| !cursor.is_empty());
+        let (ticked, ticks_all) =
+            (if form.text("tick") == "none" { Vec::new() } else { orders }, form.text("tick") == "all");
+        visit.path = list_path(&search, cursor.as_deref());
+        return draw(caller, visit, search, Extras { cursor, ticked, ticks_all, ..Extras::default() }).await;
+    }
     let (desk, form, reason) = (&desk, &form, &reason);
     if orders.is_empty() {
         visit.path = "/organiser/orders".to_owned();
         let refused = Problem::new(Code::NothingChosen, "no order was ticked");
-        return draw(caller, visit, search, None, Vec::new(), Some(refused)).await;
+        return draw(caller, visit, search, Extras { refused: Some(refused), ..Extras::default() }).await;
     }
     if form.text("sure").is_empty() {
         let rows = stream::iter(orders).map(async |id| {
@@ -68,7 +94,7 @@ pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> 
     });
     let outcomes = outcomes.buffered(AT_ONCE).collect().await;
     visit.path = "/organiser/orders".to_owned();
-    draw(caller, visit, search, None, outcomes, None).await
+    draw(caller, visit, search, Extras { outcomes, ..Extras::default() }).await
 }
 
 /// The address of this list.
@@ -81,11 +107,9 @@ fn list_path(search: &Search, cursor: Option<&str>) -> String {
 
 async fn draw(
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     search: Search,
-    cursor: Option<String>,
-    outcomes: Vec<Outcome>,
-    refused: Option<Problem>,
+    Extras { cursor, ticked, ticks_all, outcomes, refused }: Extras,
 ) -> Result<Response, Problem> {
     let desk = visit.desk.clone();
     let house = caller.organiser()?.organisation()?;
@@ -94,7 +118,7 @@ async fn draw(
         text: search.q.clone(),
         state: order_state(&search.state),
         limit: PAGE_LEN,
-        cursor,
+        cursor: cursor.clone(),
     };
     let coming = patiently(|| desk.showtimes_to_come(house)).await?;
     let found = patiently(|| desk.find_orders(caller, &wanted)).await?;
@@ -112,6 +136,20 @@ async fn draw(
     for here in &found.orders {
         rows.push(row(&desk, here).await);
     }
+    let mut ticked: Vec<String> = ticked.iter().map(ToString::to_string).collect();
+    let mut elsewhere = ticked.clone();
+    elsewhere.retain(|id| rows.iter().all(|row| row.order != *id));
+    if ticks_all {
+        let paid = rows.iter().filter(|row| matches!(row.standing, Standing::Paid | Standing::PartBack));
+        ticked = elsewhere.iter().chain(paid.map(|row| &row.order)).cloned().collect();
+    }
+    visit.details.office.ticks = Ticks {
+        is_full: elsewhere.len() + rows.len() + PAGE_LEN as usize > TICKED_MAX,
+        ticked,
+        elsewhere,
+        cursor: cursor.unwrap_or_default(),
+        next: found.next.clone().unwrap_or_default(),
+    };
     let next = found.next.map(|cursor| list_path(&search, Some(&cursor)));
     let view = View::FoundOrders(FoundOrders { search, shows, rows, next, outcomes });
     let status = refused.as_ref().map_or(StatusCode::OK, Problem::status);

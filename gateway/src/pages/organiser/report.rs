@@ -1,7 +1,8 @@
 //! The sales of a showtime by category, day and channel; and its guest list, to be printed for the door.
 
 use super::seat_plan;
-use crate::desk::{Guests, Movements, Sums, quantity, write_places};
+use super::seats::area_places;
+use crate::desk::{Guests, Movements, Sums, last_name, quantity, wheelchair_spaces, write_places, write_seats};
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::values::{moment, money, show};
@@ -9,9 +10,10 @@ use crate::pages::visit::{FrameSettings, Visit, patiently};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
-use vestibule_engine::{ShowtimeId, Timestamp};
+use vestibule_cluster::succession::SOLD_BEFORE;
+use vestibule_engine::{BlockView, KEPT_BY_PLAN, ShowtimeId, Timestamp};
 use vestibule_web::View;
-use vestibule_web::views::{BookLine, Books, Guest, GuestList, Moment, SalesReport, SoldBy};
+use vestibule_web::views::{BookLine, Books, Guest, GuestList, GuestMarks, HeldSeats, Moment, SalesReport, SoldBy};
 
 /// The most orders on a printed guest list. The file for spreadsheets has more.
 const PRINTED_MAX: usize = 10_000;
@@ -70,7 +72,11 @@ pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visi
         futures::try_join!(patiently(|| desk.see_guests(caller, id)), patiently(|| desk.see_states(caller, id)))?;
     let (now, heading) = (desk.clock.now(), desk.house_name(guests.showtime.info.organisation).await);
     // Drawing the plan and sorting the list take long, and would hold up other requests.
-    let view = desk.file_work.run(move || guest_list(&guests, &states, now)).await?;
+    let (_, blocks) = patiently(|| desk.see_blocks(caller, id)).await?;
+    let work = move || (guest_list(&guests, &states, now), marks(&guests), held(blocks, &guests));
+    let view;
+    (view, visit.details.office.guests, visit.details.office.held) = desk.file_work.run(work).await?;
+    visit.details.areas = patiently(|| desk.see_areas(caller, id)).await?.into_iter().map(area_places).collect();
     visit.details.earlier = desk.see_succession(id).await?.0.iter().map(ToString::to_string).collect();
     visit.page(StatusCode::OK, &View::GuestList(view), FrameSettings { heading, ..FrameSettings::default() }).await
 }
@@ -89,4 +95,30 @@ fn guest_list(Guests { showtime, bill, list, is_whole }: &Guests, states: &[u8],
         is_cut: !is_whole || list.len() > PRINTED_MAX,
         made_at: moment(now, bill.as_deref().and_then(|bill| bill.zone(showtime.info.venue))),
     }
+}
+
+/// What the door looks for in each line of the list.
+fn marks(guests: &Guests) -> Vec<GuestMarks> {
+    let wheelchairs = wheelchair_spaces(&guests.showtime.layout);
+    let marks = guests.list.iter().take(PRINTED_MAX).map(|guest| {
+        let name = guest.name.as_deref().unwrap_or_default();
+        let last = last_name(name);
+        let parts = [0..last.start, last.clone(), last.end..name.len()];
+        let name = parts.map(|part| name.get(part).unwrap_or_default().to_owned());
+        GuestMarks { name, wheelchairs: wheelchairs(&guest.places) }
+    });
+    marks.collect()
+}
+
+/// The seats that organisers hold for somebody, by name. They come without an order.
+fn held(mut blocks: Vec<BlockView>, guests: &Guests) -> Vec<HeldSeats> {
+    blocks.retain(|block| ![KEPT_BY_PLAN, SOLD_BEFORE].contains(&block.reason.as_str()));
+    blocks.sort_by_cached_key(|block| vestibule_engine::plain(&block.reason));
+    let held = blocks.into_iter().map(|block| HeldSeats {
+        places: write_seats(&block.seats, &guests.showtime.layout),
+        quantity: block.seats.len() as u64,
+        name: block.reason,
+        channel: block.channel,
+    });
+    held.collect()
 }

@@ -24,6 +24,8 @@ use vestibule_web::views::{
 
 /// How many rows of seats are named for each block.
 const ROWS_NAMED: usize = 8;
+/// The longest name of a channel, in bytes.
+const CHANNEL_LEN_MAX: usize = 100;
 
 fn path_of(id: ShowtimeId) -> String {
     format!("/organiser/showtimes/{id}/seats")
@@ -34,6 +36,10 @@ fn path_of(id: ShowtimeId) -> String {
 struct Extras {
     done: Option<SeatsDone>,
     code: Option<MadeCode>,
+    /// The channel of that code.
+    code_for: String,
+    /// Whether a code was asked for without a name that it can have.
+    lacks_name: bool,
     typed: SeatsTyped,
     refused: Option<Problem>,
     changed: BlocksChanged,
@@ -98,7 +104,14 @@ pub(crate) async fn change(
     let desk = visit.desk.clone();
     let text = |name: &str| form.text(name).to_owned();
     let done = if form.text("do") == "release" { SeatsDone::Released } else { SeatsDone::Kept };
-    let channel = Some(text("channel")).filter(|channel| !channel.is_empty());
+    // Seats with a code get a channel that is called like those for whom they are.
+    let wants_code = done == SeatsDone::Kept && !form.text("code").is_empty();
+    let named = if wants_code { channel_for(form.text("reason")) } else { text("channel") };
+    let channel = Some(named.clone()).filter(|channel| !channel.is_empty());
+    let typed = |wrong| SeatsTyped { words: text("words"), reason: text("reason"), channel: named.clone(), wrong };
+    if wants_code && channel.is_none() {
+        return draw(id, caller, visit, Extras { typed: typed(None), lacks_name: true, ..Extras::default() }).await;
+    }
     let change = async || {
         let (_, showtime) = desk.own_showtime(caller, id).await?;
         let words = form.text("words").to_owned();
@@ -130,8 +143,15 @@ pub(crate) async fn change(
             SeatsDone::Kept => desk.block_free_seats(caller, id, seats, (reason, channel.clone()), &form.key).await?,
         }))
     };
-    let typed = |wrong| SeatsTyped { words: text("words"), reason: text("reason"), channel: text("channel"), wrong };
     match patiently(change).await {
+        Ok(Ok(changed)) if done == SeatsDone::Kept && channel.is_some() => {
+            let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
+            // Without a code the seats are held all the same, and their block has a button that asks again.
+            let code = patiently(|| desk.make_code(&showtime, &named, None)).await.ok();
+            let extras =
+                Extras { done: Some(done), changed: changed.value, code, code_for: named.clone(), ..Extras::default() };
+            draw(id, caller, visit, extras).await
+        }
         Ok(Ok(changed)) => tell(id, caller, visit, (done, changed)).await,
         Ok(Err(extras)) => draw(id, caller, visit, Extras { typed: typed(None), ..extras }).await,
         Err(problem) => {
@@ -139,6 +159,12 @@ pub(crate) async fn change(
             draw(id, caller, visit, Extras { typed: typed(wrong), refused: Some(problem), ..Extras::default() }).await
         }
     }
+}
+
+/// The name of the channel for somebody: as much of theirs as a code can carry.
+fn channel_for(name: &str) -> String {
+    let name = (0..=CHANNEL_LEN_MAX).rev().find_map(|len| name.get(..len)).unwrap_or_default();
+    name.trim_matches(|letter: char| letter == '-' || letter.is_whitespace()).to_owned()
 }
 
 /// `POST /organiser/showtimes/{id}/seats/release`: releases all seats of the block to which this seat belongs.
@@ -181,7 +207,10 @@ pub(crate) async fn make_code(
     let desk = visit.desk.clone();
     let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
     match patiently(|| desk.make_code(&showtime, form.text("channel"), None)).await {
-        Ok(code) => draw(id, caller, visit, Extras { code: Some(code), ..Extras::default() }).await,
+        Ok(code) => {
+            let code_for = form.text("channel").to_owned();
+            draw(id, caller, visit, Extras { code: Some(code), code_for, ..Extras::default() }).await
+        }
         Err(problem) => draw(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
     }
 }
@@ -240,6 +269,11 @@ async fn tell(
     draw(id, caller, visit, Extras { done: Some(did), changed: changed.value, ..Extras::default() }).await
 }
 
+pub(super) fn area_places(AreaNow { name, size, counts }: AreaNow) -> AreaPlaces {
+    let (taken, free) = (counts.held + counts.sold, counts.available());
+    AreaPlaces { name, capacity: size.capacity, kept_back: size.kept_back, taken, free }
+}
+
 fn go_on(visit: Visit, id: ShowtimeId, done: SeatsDone, index: u64) -> Result<Response, Problem> {
     visit.go_on(&format!("{}?did={}", path_of(id), done.as_str()), Some((id.group(), index)), None)
 }
@@ -290,15 +324,9 @@ async fn draw(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: Extras) 
     };
     let undo = extras.changed.lifted.into_iter().map(in_words);
     visit.details.overlaps = extras.overlaps.into_iter().map(in_words).collect();
-    let areas =
-        patiently(|| desk.see_areas(caller, id)).await?.into_iter().map(|AreaNow { name, size, counts }| AreaPlaces {
-            name,
-            capacity: size.capacity,
-            kept_back: size.kept_back,
-            taken: counts.held + counts.sold,
-            free: counts.available(),
-        });
-    visit.details.areas = areas.collect();
+    visit.details.areas = patiently(|| desk.see_areas(caller, id)).await?.into_iter().map(area_places).collect();
+    visit.details.office.code_for = extras.code_for;
+    visit.details.office.lacks_name = extras.lacks_name;
     let view = KeptSeats {
         taken: write_seats(&taken, layout),
         venue: showtime.info.venue.to_string(),
@@ -318,6 +346,7 @@ async fn draw(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: Extras) 
         Some(problem) => problem.status(),
         None if visit.details.theirs.is_some() => StatusCode::PRECONDITION_FAILED,
         None if !visit.details.overlaps.is_empty() => StatusCode::CONFLICT,
+        None if extras.lacks_name => StatusCode::UNPROCESSABLE_ENTITY,
         None => StatusCode::OK,
     };
     let notice = extras

@@ -22,7 +22,8 @@ pub(crate) async fn show(Path(code): Path<String>, visit: Visit) -> Result<Respo
 }
 
 /// `GET /sign-in`: explains how to get a link.
-pub(crate) async fn explain(visit: Visit) -> Result<Response, Problem> {
+pub(crate) async fn explain(mut visit: Visit) -> Result<Response, Problem> {
+    visit.details.office.site = visit.desk.site().url("");
     visit.page(StatusCode::OK, &View::SignIn(SignIn { code: None, over: false }), FrameSettings::default()).await
 }
 
@@ -37,6 +38,7 @@ pub(crate) async fn take(Path(code): Path<String>, mut visit: Visit, form: Form)
         }
         Err(problem) if problem.code() == Code::NoSuchSignIn => {
             let view = View::SignIn(SignIn { code: None, over: true });
+            visit.details.office.site = desk.site().url("");
             visit.page(StatusCode::GONE, &view, FrameSettings::default()).await
         }
         Err(problem) => Err(problem),

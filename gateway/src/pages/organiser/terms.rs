@@ -5,21 +5,22 @@
 use super::fields::{Wrongs, number, typed};
 use super::planner::clock::Clock;
 use super::seen::{Field, marks, take_in};
-use crate::desk::SaleChange;
+use crate::desk::{Desk, SaleChange};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
-use crate::mirror::{Showtime, Status};
+use crate::mirror::{OnTheBill, Showtime, Status};
 use crate::pages::form::Form;
 use crate::pages::scene::bill_of;
 use crate::pages::values::{moment, show};
 use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
 use crate::tokens::Caller;
 use axum::response::Response;
+use futures::stream::{self, StreamExt};
 use http::StatusCode;
 use serde_json::{Map, Value, json};
 use vestibule_api::bodies::sale::SaleInput;
 use vestibule_api::time::Time;
-use vestibule_engine::{Method, Millis, QueueState, SEATS_PER_HOLD_MAX, ShowtimeId, Timestamp};
+use vestibule_engine::{Method, Millis, QueueState, SEATS_PER_HOLD_MAX, Sale, SalePatch, ShowtimeId, Timestamp};
 use vestibule_web::View;
 use vestibule_web::views::{Fixed, SaleTerms, SavedField, Wrong};
 
@@ -29,6 +30,9 @@ const CHOOSE_MAX: u32 = 1_440;
 /// The most minutes for paying. Buyers can ask for more time ten times, as WCAG 2.2.1 requires, within a day in all.
 const PAY_MAX: u32 = 120;
 const TIMES: u32 = 11;
+/// The most other dates that get the same limits, and how many are changed at the same time.
+const DATES_MAX: usize = 200;
+const AT_ONCE: usize = 4;
 
 /// For each field of the API, the field of the form that shows its errors.
 const FIELDS: [(&str, &str, Wrong); 9] = [
@@ -47,9 +51,10 @@ const FIELDS: [(&str, &str, Wrong); 9] = [
 pub(crate) async fn show_terms(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
+    visit.details.office.is_for_all_dates = query.text("done") == Some("all");
     draw(id, caller, visit, query.text("done").is_some(), Extras::default()).await
 }
 
@@ -84,9 +89,8 @@ pub(crate) async fn change(
     if !wrong.is_empty() || theirs.is_some() {
         return draw(id, caller, visit, false, Extras { form: Some(&both), wrong, theirs, ..Extras::default() }).await;
     }
-    let path = format!("/organiser/showtimes/{id}/sale?done=1");
     if body.is_empty() {
-        return visit.go_on(&path, None, None);
+        return conclude(&showtime, caller, visit, &form, (&status.view.sale, None)).await;
     }
     let input: SaleInput = serde_json::from_value(Value::Object(body)).map_err(Problem::internal)?;
     let changed = match SaleChange::from(input).patch(&status.view.sale) {
@@ -94,7 +98,7 @@ pub(crate) async fn change(
         Err(fault) => Err(fault.into()),
     };
     match changed {
-        Ok(sale) => visit.go_on(&path, Some((id.group(), sale.index)), None),
+        Ok(sale) => conclude(&showtime, caller, visit, &form, (&sale.value, Some(sale.index))).await,
         Err(problem) => {
             let field = problem.member("field").and_then(Value::as_str).unwrap_or_default();
             let of_form = FIELDS.iter().filter(|(name, _, _)| *name == field);
@@ -102,6 +106,56 @@ pub(crate) async fn change(
             let extras = Extras { form: Some(&both), wrong, problem: Some(problem), theirs: None };
             draw(id, caller, visit, false, extras).await
         }
+    }
+}
+
+/// Gives the limits of a sale to the other dates of its show, if the form asks for it. Those that fail are named.
+async fn conclude(
+    showtime: &Showtime,
+    caller: Caller,
+    mut visit: Visit,
+    form: &Form,
+    (sale, index): (&Sale, Option<u64>),
+) -> Result<Response, Problem> {
+    let (desk, id) = (visit.desk.clone(), showtime.id());
+    let path = |done| format!("/organiser/showtimes/{id}/sale?done={done}");
+    let written = index.map(|index| (id.group(), index));
+    if form.text("all").is_empty() {
+        return visit.go_on(&path("1"), written, None);
+    }
+    let bill = patiently(|| desk.on_the_bill(showtime.info.event)).await?;
+    let (desk, bill) = (&desk, &bill);
+    let failed = stream::iter(other_dates(desk, id, bill)).map(async |other| {
+        let key = form.key.step(&other.to_string());
+        let changed = patiently(|| desk.change_sale(caller, other, &key, limits_of(sale))).await;
+        let record = bill.on_offer().find(|record| record.showtime == other).filter(|_| changed.is_err())?;
+        Some(moment(record.starts_at, bill.zone(record.venue)))
+    });
+    let failed: Vec<_> = failed.buffered(AT_ONCE).collect().await;
+    visit.details.office.failed_dates = failed.into_iter().flatten().collect();
+    if visit.details.office.failed_dates.is_empty() {
+        return visit.go_on(&path("all"), written, None);
+    }
+    draw(id, caller, visit, false, Extras::default()).await
+}
+
+/// The other dates of a show that have not begun.
+fn other_dates(desk: &Desk, id: ShowtimeId, bill: &OnTheBill) -> Vec<ShowtimeId> {
+    let now = desk.clock.now();
+    let others = bill.on_offer().filter(|other| other.showtime != id && other.starts_at > now);
+    others.map(|other| other.showtime).take(DATES_MAX).collect()
+}
+
+/// What the page has under "Each buyer".
+fn limits_of(sale: &Sale) -> SalePatch {
+    let has_line = matches!(sale.method, Method::Draw | Method::Fifo);
+    SalePatch {
+        seats_per_hold_max: Some(sale.seats_per_hold_max),
+        seats_per_buyer_max: Some(sale.seats_per_buyer_max),
+        hold_ttl: Some(sale.hold_ttl),
+        hold_total_max: Some(sale.hold_total_max),
+        session_ttl: has_line.then_some(sale.admission.session_ttl),
+        ..SalePatch::default()
     }
 }
 
@@ -259,6 +313,8 @@ async fn draw(
         wrong,
         done,
     };
+    visit.details.office.other_dates = bill.as_deref().map_or(0, |bill| other_dates(&desk, id, bill).len() as u64);
+    visit.details.office.is_for_all_dates |= form.is_some_and(|form| !form.text("all").is_empty());
     visit.details.by_address = patiently(|| desk.limits_by_address(id)).await?;
     (visit.details.seen, visit.details.theirs) = (marks(&fields(&status, &clock)), theirs);
     let notice = problem.as_ref().filter(|_| view.wrong.is_empty()).and_then(notice_of);

@@ -30,8 +30,16 @@ pub(crate) async fn make(caller: Caller, visit: Visit, form: Form) -> Result<Res
     let desk = Arc::clone(&visit.desk);
     let mut scene = Scene::new(&desk, caller).await?;
     let wrong = show::read(&mut scene, &form);
+    if form.has("add") {
+        let now = scene.view(Step::Show, Some(&form));
+        return scene.draw(visit, now, Wrongs::new(), None).await;
+    }
+    if form.has("later") && show::is_blank(&form) {
+        return visit.go_on("/organiser", None, None);
+    }
     let problem = if wrong.is_empty() {
         match patiently(|| desk.begin_draft(caller, &form.key, None, &scene.outline)).await {
+            Ok(_) if form.has("later") => return visit.go_on("/organiser?drafts=1", None, None),
             Ok(done) => return visit.go_on(&path_of(done.value, Step::Venue), None, None),
             Err(problem) => Some(problem),
         }
@@ -116,6 +124,10 @@ pub(crate) async fn save(
     let Some(step) = Step::of(&step) else { return visit.go_on(&path_of(id, Step::Review), None, None) };
     let mut scene = Scene::of_draft(&desk, caller, draft).await?;
     let is_older = !changes::take_in(&scene, step, &mut form.clone()).is_empty();
+    if step == Step::Show && form.has("add") && !is_older {
+        let now = scene.view(step, Some(&form));
+        return scene.draw(visit, now, Wrongs::new(), None).await;
+    }
     let mut seen = HouseStep::default();
     let wrong = match step {
         Step::Show => show::read(&mut scene, &form),
@@ -135,6 +147,7 @@ pub(crate) async fn save(
     }
     if wrong.is_empty() && visit.details.questions.is_empty() {
         match patiently(|| desk.keep_draft(caller, &form.key, &draft)).await {
+            Ok(_) if form.has("later") => return visit.go_on("/organiser?drafts=1", None, None),
             Ok(_) => {
                 let gaps = scene.outline.gaps(false, scene.layout.as_deref(), scene.now);
                 let is_unpriced = step == Step::Prices && gaps.iter().any(|gap| matches!(gap, Gap::Price(_)));

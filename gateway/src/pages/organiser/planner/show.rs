@@ -8,8 +8,9 @@ use crate::pages::organiser::fields::{Wrongs, typed};
 use vestibule_engine::Timestamp;
 use vestibule_web::views::{ShowStep, Wrong};
 
-/// How many empty fields are offered for more dates.
+/// How many empty fields are offered for more dates, and how many to somebody who asks for more without a script.
 const MORE: usize = 2;
+const MORE_ASKED: usize = 6;
 
 pub(super) fn read(scene: &mut Scene, form: &Form) -> Wrongs {
     let mut wrong = Wrongs::new();
@@ -55,14 +56,23 @@ pub(super) fn read(scene: &mut Scene, form: &Form) -> Wrongs {
         outline.sale.closes_at = Some(Timestamp((closes_at.0 + first.0).saturating_sub(before.0)));
     }
     outline.dates = dates;
+    if form.has("later") {
+        // A draft may be incomplete.
+        wrong.retain(|_, wrong| *wrong != Wrong::Needed);
+    }
     wrong
+}
+
+/// Whether nothing was typed. The city is filled in from the start.
+pub(super) fn is_blank(form: &Form) -> bool {
+    ["title", "category", "description", "date"].iter().all(|name| form.all(name).is_empty())
 }
 
 pub(super) fn view(scene: &Scene, form: Option<&Form>) -> ShowStep {
     let (event, clock) = (&scene.outline.event, scene.clock());
     let kept = || scene.outline.dates.iter().map(|&date| clock.write(date)).collect();
     let mut dates: Vec<String> = form.map_or_else(kept, |form| form.all("date"));
-    dates.extend(vec![String::new(); MORE]);
+    dates.extend(vec![String::new(); if form.is_some_and(|form| form.has("add")) { MORE_ASKED } else { MORE }]);
     ShowStep {
         known: scene.known.clone(),
         title: typed(form, "title", || event.title.clone()),

@@ -1,0 +1,192 @@
+//! How far buyers got, and how fast shows sold.
+
+use crate::support::browser::{ORIGIN, signed_in};
+use crate::support::{World, eur};
+use http::StatusCode;
+use serde_json::{Value, json};
+use std::time::Duration;
+
+fn world() -> World {
+    let world = World::new().found_at(ORIGIN);
+    world.cluster.raise();
+    world.cluster.follow_newest_rules();
+    world
+}
+
+fn with_queue() -> Value {
+    let admission = json!({"ratePerMinute": 600, "maxActive": 2, "claimSeconds": 30, "sessionSeconds": 120});
+    json!({"method": "fifo", "opensAt": "2026-11-20T09:00:00Z", "holdSeconds": 60, "admission": admission})
+}
+
+async fn hold(world: &World, showtime: &str, token: &str, wish: Value) -> String {
+    let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(token).key(&wish.to_string().replace('"', ""));
+    hold.json(wish).send().await.expect(StatusCode::CREATED)["holdId"].as_str().unwrap().to_owned()
+}
+
+async fn order(world: &World, token: &str, hold: &str) -> String {
+    let order = world.post("/orders").token(token).key(hold).json(json!({"holdId": hold, "email": "a@example.org"}));
+    order.send().await.expect(StatusCode::CREATED)["orderId"].as_str().unwrap().to_owned()
+}
+
+async fn pay(world: &World, token: &str, order: &str) {
+    let pay = world.post(&format!("/orders/{order}/payments")).token(token).key(order);
+    pay.json(json!({"method": {"type": "card", "token": "tok_ok"}})).send().await.expect(StatusCode::OK);
+}
+
+async fn buy(world: &World, showtime: &str, token: &str, wish: Value) -> String {
+    let order = order(world, token, &hold(world, showtime, token, wish).await).await;
+    pay(world, token, &order).await;
+    order
+}
+
+/// Lets time pass in small steps: a long one would count as an outage, which stops the time of buyers.
+async fn wait(world: &World, seconds: u32) {
+    for _ in 0..seconds {
+        world.pass(Duration::from_secs(1)).await;
+    }
+}
+
+/// A new guest's token, and the path of their ticket.
+async fn join(world: &World, showtime: &str) -> (String, String) {
+    let (guest, entries) = (world.guest().await, format!("/showtimes/{showtime}/queue/entries"));
+    let ticket = world.post(&entries).token(&guest).send().await.expect(StatusCode::CREATED);
+    (guest, format!("{entries}/{}", ticket["ticketId"].as_str().unwrap()))
+}
+
+async fn leave(world: &World, token: &str, ticket: &str) {
+    assert!(world.call("DELETE", ticket).token(token).send().await.status.is_success());
+}
+
+async fn figures(world: &World, showtime: &str) -> Value {
+    let token = world.organizer().await;
+    world.get(&format!("/showtimes/{showtime}/figures")).token(&token).send().await.expect(StatusCode::OK)
+}
+
+/// Each step as `name reached still gave-up`.
+fn steps(figures: &Value) -> Vec<String> {
+    let step =
+        |it: &Value| format!("{} {} {} {}", it["step"].as_str().unwrap(), it["reached"], it["still"], it["gaveUp"]);
+    figures["steps"].as_array().unwrap().iter().map(step).collect()
+}
+
+#[tokio::test(start_paused = true)]
+async fn every_place_in_the_queue_is_counted_once_where_it_ended() {
+    let world = world();
+    let showtime = world.showtime(with_queue()).await;
+    let seat = |seat: &str| json!({"seats": [seat]});
+    let (access, _, admission) = world.admitted(&showtime).await;
+    let paid = order(&world, &access, &hold(&world, &showtime, &admission, seat("Stalls-B-1")).await).await;
+    pay(&world, &access, &paid).await;
+    // One takes a seat twice and orders neither, one never pays.
+    let (access, _, admission) = world.admitted(&showtime).await;
+    let first = hold(&world, &showtime, &admission, seat("Stalls-A-1")).await;
+    assert!(world.call("DELETE", &format!("/holds/{first}")).token(&access).send().await.status.is_success());
+    hold(&world, &showtime, &admission, seat("Stalls-A-3")).await;
+    let (access, _, admission) = world.admitted(&showtime).await;
+    order(&world, &access, &hold(&world, &showtime, &admission, seat("Circle-A-1")).await).await;
+    // There is room for two, so these wait.
+    join(&world, &showtime).await;
+    let (guest, ticket) = join(&world, &showtime).await;
+    leave(&world, &guest, &ticket).await;
+    assert_eq!(
+        steps(&figures(&world, &showtime).await),
+        ["queued 5 1 1", "called 3 0 0", "entered 3 0 0", "chose 3 1 0", "ordered 2 1 0", "paid 1 0 0"]
+    );
+
+    // All times run out, and the one who waited misses the call. Then one only looks, and one is called.
+    wait(&world, 1_200).await;
+    let (access, ticket, _) = world.admitted(&showtime).await;
+    leave(&world, &access, &format!("/showtimes/{showtime}/queue/entries/{ticket}")).await;
+    join(&world, &showtime).await;
+    world.pass(Duration::from_secs(2)).await;
+    let counted = figures(&world, &showtime).await;
+    assert_eq!(
+        steps(&counted),
+        ["queued 7 0 1", "called 6 1 1", "entered 4 0 1", "chose 3 0 1", "ordered 2 0 1", "paid 1 0 0"]
+    );
+
+    world.cluster.restore(world.cluster.back_up(), 2);
+    assert_eq!(figures(&world.another_gateway(), &showtime).await, counted, "the stored rows have it all");
+
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    let page = office.open(&format!("/organiser/showtimes/{showtime}/figures")).await;
+    assert!(page.says("Abandoned their basket") && page.says("14% of the queue"), "{}", page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn who_missed_a_call_and_came_back_has_not_given_up() {
+    let world = world();
+    let showtime = world.showtime(with_queue()).await;
+    let (guest, _) = join(&world, &showtime).await;
+    wait(&world, 60).await;
+    assert_eq!(steps(&figures(&world, &showtime).await)[..2], ["queued 1 0 0", "called 1 0 1"]);
+    let again = world.post(&format!("/showtimes/{showtime}/queue/entries")).token(&guest).send().await;
+    assert!(again.status.is_success());
+    world.pass(Duration::from_secs(2)).await;
+    assert_eq!(steps(&figures(&world, &showtime).await)[..2], ["queued 1 0 0", "called 1 1 0"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn choices_that_were_not_recorded_are_not_made_up() {
+    let world = World::new();
+    let showtime = world.showtime(with_queue()).await;
+    let (access, _, admission) = world.admitted(&showtime).await;
+    let held = hold(&world, &showtime, &admission, json!({"seats": ["Stalls-B-1"]})).await;
+    pay(&world, &access, &order(&world, &access, &held).await).await;
+    world.cluster.raise();
+    world.cluster.follow_newest_rules();
+    let steps = steps(&figures(&world, &showtime).await);
+    assert_eq!(steps, ["queued 1 0 0", "called 1 0 0", "entered 1 0 0", "ordered 1 0 0", "paid 1 0 0"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn shows_are_compared_by_how_fast_they_sold() {
+    let world = world();
+    let sale = json!({"method": "passthrough"});
+    let (fast, slow) = (world.showtime(sale.clone()).await, world.showtime(sale).await);
+    let token = world.organizer().await;
+    assert!(world.post(&format!("/showtimes/{fast}/queue/open")).token(&token).send().await.status.is_success());
+    // Of 15 places: 4 after a minute, to one buyer in two orders; 9 after half an hour; one more that is refunded.
+    world.pass(Duration::from_secs(60)).await;
+    let ann = world.guest().await;
+    buy(&world, &fast, &ann, json!({"seats": ["Stalls-B-1", "Stalls-B-2", "Stalls-B-3"]})).await;
+    buy(&world, &fast, &ann, json!({"seats": ["Circle-A-1"]})).await;
+    world.pass(Duration::from_secs(29 * 60)).await;
+    buy(&world, &fast, &world.guest().await, json!({"area": "Standing", "quantity": 5})).await;
+    let refunded = buy(&world, &fast, &world.guest().await, json!({"seats": ["Circle-A-4"]})).await;
+    let token = world.organizer().await;
+    let refund = world.post(&format!("/orders/{refunded}/refunds")).token(&token).key("back");
+    assert!(refund.json(json!({"reason": "ill"})).send().await.status.is_success());
+
+    let both = format!("/api/v1/figures?showtimeIds={fast},{slow}");
+    let found = world.get(&both).token(&token).send().await.expect(StatusCode::OK);
+    let (one, other) = (&found["items"][0], &found["items"][1]);
+    assert_eq!(steps(one), ["ordered 3 0 0", "paid 3 0 0"]);
+    let each = |list: &Value, name: &str| Value::from_iter(list.as_array().unwrap().iter().map(|it| it[name].clone()));
+    assert_eq!((&one["sold"], &one["forSale"], &one["net"]), (&json!(9), &json!(15), &eur(30_000)));
+    assert_eq!(each(&one["soldWithin"], "quantity"), json!([4, 9, 9]));
+    assert_eq!(each(&one["soldAfter"], "seconds"), json!([60, 1_800, null, null]));
+    assert_eq!((&other["sold"], &other["openedAt"]), (&json!(0), &Value::Null));
+
+    let file = world.get(&format!("{both}&format=csv")).token(&token).send().await;
+    let text = String::from_utf8(file.body.to_vec()).unwrap();
+    let line = r#","","","","",3,3,"","","","",0,0,0,15,9,4,9,9,1,30,"","",325.00,25.00,300.00,"EUR""#;
+    assert!(text.lines().nth(1).unwrap().ends_with(line) && text.lines().count() == 3, "{text}");
+
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    let page = office.open("/organiser/figures").await;
+    assert!(page.says("30 minutes") && page.html.matches(" checked>").count() == 2, "{}", page.html);
+    assert!(!office.open(&format!("/organiser/figures?show={slow}")).await.says("30 minutes"));
+
+    // Nobody else gets them.
+    let mut stranger = signed_in(&world, "Other House").await;
+    assert!(!stranger.open(&format!("/organiser/figures?show={fast}")).await.says("Hamlet"));
+    assert_eq!(stranger.open(&format!("/organiser/showtimes/{fast}/figures")).await.status, 403);
+    assert_eq!(stranger.open(&both).await.status, 403);
+    let many = format!("/api/v1/figures?showtimeIds={}", [&*fast; 21].join(","));
+    world.get(&many).token(&token).send().await.expect_problem(422, "out_of_bounds");
+    assert_eq!(
+        world.get("/api/v1/figures?showtimeIds=hamlet").token(&token).send().await.status,
+        StatusCode::BAD_REQUEST
+    );
+}

@@ -1,0 +1,210 @@
+//! A week at the box office: sponsors, the guest list, refunds with their reasons, several dates.
+
+use crate::support::browser::{Browser, ORIGIN, signed_in};
+use crate::support::{World, eur, venue};
+use http::StatusCode;
+use serde_json::{Value, json};
+
+fn world() -> World {
+    let world = World::new().found_at(ORIGIN);
+    world.cluster.raise();
+    world.cluster.follow_newest_rules();
+    world
+}
+
+fn on_sale() -> Value {
+    json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})
+}
+
+/// Buys seats or places. Returns the order's id.
+async fn buy(world: &World, showtime: &str, wish: Value, name: &str) -> String {
+    let guest = world.guest().await;
+    let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&guest).key("hold");
+    let hold = hold.json(wish).send().await.expect(StatusCode::CREATED);
+    let order = json!({"holdId": hold["holdId"], "email": "guest@example.org", "name": name});
+    let order = world.post("/orders").token(&guest).key("order").json(order).send().await.expect(StatusCode::CREATED);
+    let id = order["orderId"].as_str().unwrap().to_owned();
+    let pay = world.post(&format!("/orders/{id}/payments")).token(&guest).key("pay");
+    pay.json(json!({"method": {"type": "card", "token": "tok_ok"}})).send().await.expect(StatusCode::OK);
+    id
+}
+
+#[track_caller]
+fn assert_in_order(html: &str, texts: &[&str]) {
+    texts.iter().fold(html, |rest, text| rest.split_once(text).unwrap_or_else(|| panic!("no {text} in {rest}")).1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_sponsor_gets_seats_and_a_code_in_one_step_and_is_on_the_guest_list() {
+    let world = world();
+    let showtime = world.showtime(on_sale()).await;
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    let path = format!("/organiser/showtimes/{showtime}/seats");
+    office.open(&path).await;
+    let page = office.submit(&path, &[("words", "Stalls B"), ("code", "1")]).await;
+    assert!(page.status == 422 && page.says("Enter who the seats are for") && page.says(">Stalls B<"), "{}", page.html);
+    let page = office.submit(&path, &[("words", "Stalls B"), ("reason", "Müller & Söhne"), ("code", "1")]).await;
+    assert!(page.says("The seats are now held") && page.says("Code for Müller &amp; Söhne"), "{}", page.html);
+    let link = page.link(&format!("/showtimes/{showtime}?code="));
+    let (_, code) = form_urlencoded::parse(link.split_once('?').unwrap().1.as_bytes()).into_owned().next().unwrap();
+
+    let seat = json!({"seats": ["Stalls-B-1"]});
+    let other = world.post(&format!("/showtimes/{showtime}/holds")).token(&world.guest().await).key("k");
+    assert_eq!(other.json(seat).send().await.status, StatusCode::CONFLICT);
+    assert_eq!(Browser::new(&world).open(&link).await.status, 200);
+    buy(&world, &showtime, json!({"seats": ["Stalls-B-1"], "code": code}), "Eva Müller").await;
+
+    let page = office.open(&format!("/organiser/showtimes/{showtime}/guests")).await;
+    assert_in_order(
+        &page.html,
+        &["<b>Müller</b>", "Stalls B 1", "<b>Müller &amp; Söhne</b>", "Not yet booked", "Stalls B 2"],
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn guests_are_listed_by_last_name_and_wheelchairs_are_marked() {
+    let world = world();
+    let mut venue = venue();
+    venue["plan"]["zones"][0]["rows"][0]["seats"][0]["x-vestibule"]["wheelchair"] = json!(true);
+    let mut sale = on_sale();
+    sale["accessibleOpensHours"] = Value::Null;
+    let showtime = world.showtime_in(venue, sale).await;
+    for (seat, name) in [("Stalls-B-1", "Ann Young"), ("Stalls-A-1", "Zoë Abel"), ("Circle-A-1", "Öztürk, Ayşe")] {
+        buy(&world, &showtime, json!({"seats": [seat]}), name).await;
+    }
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    let page = office.open(&format!("/organiser/showtimes/{showtime}/guests")).await;
+    assert_in_order(&page.html, &["Zoë <b>Abel</b>", "1 wheelchair space", "<b>Öztürk</b>, Ayşe", "Ann <b>Young</b>"]);
+    assert_eq!(page.html.matches("wheelchair space").count(), 1);
+    assert!(office.open("/organiser/orders?q=young+ann").await.says("Ann Young"));
+
+    let token = world.organizer().await;
+    let file = world.get(&format!("/showtimes/{showtime}/guests?format=csv")).token(&token);
+    let file = file.header("accept-language", "de").send().await;
+    assert_eq!(file.header("content-disposition"), "attachment; filename=\"gasteliste-hamlet-2026-12-24-1830.csv\"");
+    assert!(String::from_utf8_lossy(&file.body).lines().nth(1).unwrap().ends_with(";\"Abel\";1"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_order_tells_why_it_was_refunded_and_a_colleague_that_it_was() {
+    let world = world();
+    let showtime = world.showtime(on_sale()).await;
+    let order = buy(&world, &showtime, json!({"seats": ["Stalls-B-1", "Stalls-B-2"]}), "Ann Byrne").await;
+    let path = format!("/organiser/orders/{order}");
+    let (refund, ticked) = (format!("{path}/refund"), [("seat", "Stalls-B-1"), ("reason", "Kind <krank>")]);
+    let mut colleagues = Vec::new();
+    for _ in 0..3 {
+        let mut colleague = signed_in(&world, "Theatre Royal").await;
+        colleague.open(&path).await;
+        colleagues.push(colleague);
+    }
+    let [first, asked, late] = &mut colleagues[..] else { unreachable!() };
+    first.submit(&refund, &ticked).await;
+    asked.submit(&refund, &ticked).await;
+    assert!(first.submit(&refund, &[]).await.says("The refund is on its way"));
+    for page in [asked.submit(&refund, &[]).await, late.submit(&refund, &[("part", "whole")]).await] {
+        assert!(page.says("Nothing was refunded twice") && !page.says("try again"), "{}", page.html);
+    }
+
+    first.submit(&format!("{path}/address"), &[("email", "ann@example.org"), ("name", "Ann Byrne")]).await;
+    world.cluster.restore(world.cluster.back_up(), 2);
+    let page = first.open(&path).await;
+    let history = ["Paid €100", "Refund of €50 issued", "Reason: Kind &lt;krank&gt;", "changed from guest@example.org"];
+    assert_in_order(&page.html, &history);
+    assert!(!page.says("Name changed") && page.html.matches("issued").count() == 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn ticks_stay_from_page_to_page() {
+    let world = world();
+    let mut venue = venue();
+    venue["areas"][0]["capacity"] = json!(100);
+    let showtime = world.showtime_in(venue, on_sale()).await;
+    for number in 0..53 {
+        buy(&world, &showtime, json!({"area": "Standing", "quantity": 1}), &format!("Guest {number}")).await;
+    }
+    let (mut office, action) = (signed_in(&world, "Theatre Royal").await, "/organiser/orders/refunds");
+    // What a browser would send besides the hidden fields: the boxes that are ticked, and the button.
+    let value = |rest: &str| rest.split('"').next().unwrap().to_owned();
+    let send = async |office: &mut Browser<'_>, html: &str, more: &str| {
+        let boxes = html.split("type=\"checkbox\" name=\"order\" value=\"").skip(1);
+        let ticked = boxes.filter(|rest| rest.split('>').next().unwrap().contains(" checked")).map(value);
+        let body = ticked.fold(office.fill(action, &[]), |body, order| format!("{body}&order={order}"));
+        office.send("POST", action, format!("{body}&{more}")).await.html.clone()
+    };
+    let html = office.open("/organiser/orders").await.html.clone();
+    let html = send(&mut office, &html, "tick=all").await;
+    assert_eq!(html.matches(" checked").count(), 50);
+    let next = value(html.split_once("name=\"more\" value=\"").unwrap().1);
+    let html = send(&mut office, &html, &format!("more={next}")).await;
+    assert!(html.contains("50 orders are ticked on earlier pages") && !html.contains(" checked"), "{html}");
+    let html = send(&mut office, &html, "tick=all").await;
+    let html = send(&mut office, &html, "reason=flood").await;
+    assert!(html.contains("€1,325"), "{html}");
+    assert_eq!(office.submit(action, &[]).await.html.matches("refund on its way").count(), 53);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_first_step_of_a_sale_takes_more_dates_and_loses_nothing() {
+    let world = world();
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    office.open("/organiser/new").await;
+    assert!(office.submit("/organiser/new", &[("later", "1")]).await.says("Drafts 0"));
+    office.open("/organiser/new").await;
+    let page = office.submit("/organiser/new", &[("date", "2027-03-01T19:30"), ("add", "1")]).await;
+    assert_eq!((page.status, page.html.matches("name=\"date\"").count()), (200, 7));
+    assert!(page.says("2027-03-01T19:30"));
+    let page = office.submit("/organiser/new", &[("description", "Three acts"), ("later", "1")]).await;
+    let draft = page.link("/organiser/drafts/");
+    assert!(office.open(&draft).await.says("Three acts"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn limits_are_set_for_all_dates_of_a_show_at_once() {
+    let world = world();
+    let (first, apart) = (world.showtime(on_sale()).await, world.showtime(on_sale()).await);
+    let token = world.organizer().await;
+    let see = async |id: &str| world.get(&format!("/showtimes/{id}")).token(&token).send().await.expect(StatusCode::OK);
+    let known = see(&first).await;
+    let body = json!({
+        "eventId": known["eventId"],
+        "venueId": known["venueId"],
+        "startsAt": "2026-12-25T19:30:00+01:00",
+        "prices": {"Stalls": eur(5_000), "Circle": eur(2_500)},
+        "sale": on_sale(),
+    });
+    let second = world.post("/showtimes").token(&token).json(body).send().await.expect(StatusCode::CREATED);
+    let second = second["showtimeId"].as_str().unwrap();
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    let mut limits = async |all: &str| {
+        let path = format!("/organiser/showtimes/{first}/sale");
+        assert!(office.open(&path).await.says("for the other upcoming date too"));
+        let page = office.submit(&path, &[("seats", "28"), ("minutes", "20"), ("all", all)]).await;
+        assert!(page.says("Your changes are saved"), "{}", page.html);
+        let mut limits = Vec::new();
+        for id in [&first, second, &apart] {
+            limits.push(see(id).await["sale"]["maxSeatsPerBuyer"] == 28);
+        }
+        limits
+    };
+    assert_eq!(limits("").await, [true, false, false]);
+    assert_eq!(limits("1").await, [true, true, false]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_command_for_a_link_has_the_address_of_this_site() {
+    let world = world();
+    for path in ["/organiser", "/sign-in"] {
+        let html = Browser::new(&world).open(path).await.html.replace("&#x2f;", "/");
+        assert!(html.contains(&format!("--public-url {ORIGIN}<")), "{html}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn standing_places_are_on_the_live_page() {
+    let world = world();
+    let showtime = world.showtime(on_sale()).await;
+    buy(&world, &showtime, json!({"area": "Standing", "quantity": 2}), "Ann").await;
+    let mut office = signed_in(&world, "Theatre Royal").await;
+    assert!(office.open(&format!("/organiser/showtimes/{showtime}")).await.says("2 sold or in baskets, 3 available"));
+}
