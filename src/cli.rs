@@ -434,9 +434,10 @@ pub(crate) enum CtlCommand {
         /// Print a link for operators instead, to the page of the cluster.
         #[arg(long, conflicts_with = "organisation")]
         admin: bool,
-        /// Public address of a gateway, such as `https://tickets.example`.
-        #[arg(long, env = "VESTIBULE_PUBLIC_URL", default_value = "http://127.0.0.1:8080")]
-        public_url: String,
+        /// Public address of a gateway, such as `https://tickets.example`. Nodes do not know it: without it the link leads to
+        /// `http://127.0.0.1:8080`, and a warning says so.
+        #[arg(long, env = "VESTIBULE_PUBLIC_URL")]
+        public_url: Option<String>,
     },
     /// Requests a health URL of a node or a gateway; fails unless the response is a success.
     Health {

@@ -13,6 +13,8 @@ use vestibule_gateway::{Gateway, GatewayConfig, GatewayError, NoPayments};
 
 /// How long a link for signing in is valid.
 const SIGN_IN_LIVES: Duration = Duration::from_secs(15 * 60);
+/// Where a gateway listens unless it is told otherwise.
+const LOCAL_GATEWAY: &str = "http://127.0.0.1:8080";
 
 /// Runs `ask` on a gateway in this process. If it reaches no node, the error says why, and which addresses were tried.
 async fn by_gateway<T>(nodes: &Nodes, ask: impl AsyncFnOnce(Gateway) -> Result<T, GatewayError>) -> anyhow::Result<T> {
@@ -45,13 +47,19 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         }
         CtlCommand::SignIn { nodes, organisation, admin, public_url } => {
             let link = by_gateway(&nodes, async |gateway| {
-                let gateway = gateway.with_public_url(&public_url)?;
+                let gateway = gateway.with_public_url(public_url.as_deref().unwrap_or(LOCAL_GATEWAY))?;
                 match admin {
                     true => gateway.admin_sign_in_link(SIGN_IN_LIVES).await,
                     false => gateway.sign_in_link(&organisation, SIGN_IN_LIVES).await,
                 }
             });
             println!("{}", link.await?);
+            if public_url.is_none() {
+                eprintln!(
+                    "warning: this link is for a gateway at {LOCAL_GATEWAY}. If yours is elsewhere, put its address in place of that \
+                     one, or give it as --public-url or VESTIBULE_PUBLIC_URL."
+                );
+            }
             Ok(ExitCode::SUCCESS)
         }
         CtlCommand::Health { url, timeout } => metrics::health(&url, Duration::from_secs(timeout)).await,

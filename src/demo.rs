@@ -265,7 +265,7 @@ fn announce(
     let run = match sign_in {
         Some(SignIn { organiser, admin }) => format!(
             "
-Run the house, with a link that works once:
+Sign in as the organiser, with a link that works once:
 
   {organiser}
 

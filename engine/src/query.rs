@@ -2,6 +2,7 @@
 
 mod amended;
 mod directory;
+mod office;
 mod views;
 
 use crate::{
@@ -10,6 +11,7 @@ use crate::{
 };
 pub use amended::*;
 pub use directory::*;
+pub use office::*;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 pub use views::*;
@@ -156,6 +158,10 @@ pub enum ShardQuery {
     Link(OrderId),
     /// The picture of an event: [`ShardAnswer::Picture`].
     Picture(OrganisationId, EventId),
+    /// How far buyers got, and how fast a showtime sold: [`ShardAnswer::Demand`].
+    Demand(ShowtimeId),
+    /// What organisers did to an order since its group has level 3: [`ShardAnswer::OrderNotes`].
+    OrderNotes(OrderId),
 }
 
 /// Which orders are wanted. All conditions must hold.
@@ -268,6 +274,10 @@ pub enum ShardAnswer {
     Link(Option<u8>),
     /// To [`ShardQuery::Picture`].
     Picture(Option<Arc<Picture>>),
+    /// To [`ShardQuery::Demand`].
+    Demand(Option<Box<Demand>>),
+    /// To [`ShardQuery::OrderNotes`]: the last 20, the oldest first.
+    OrderNotes(Vec<OrderNote>),
 }
 
 /// The sales of a showtime, by the day of the order.

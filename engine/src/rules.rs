@@ -84,6 +84,10 @@ pub struct Rules {
     /// A line that has called nobody for a while has no speed, and its estimates grow by the time that it has stood. Without
     /// this rule the calls before that keep them low.
     pub tells_standstill: bool,
+    /// The tickets with which something was held are remembered, for [`Demand`](crate::Demand).
+    pub counts_choices: bool,
+    /// Refunds with their reasons, and changes of address and name, are remembered with their order.
+    pub keeps_order_notes: bool,
 }
 
 impl Rules {
@@ -118,6 +122,8 @@ impl Rules {
             areas_may_be_full: is_third,
             counts_characters: is_third,
             tells_standstill: is_third,
+            counts_choices: is_third,
+            keeps_order_notes: is_third,
         }
     }
 }

@@ -38,7 +38,7 @@ pub fn render(view: &View, frame: &Frame) -> Result<String, RenderError> {
 
 /// The same with more facts.
 pub fn render_with(view: &View, frame: &Frame, details: &Details) -> Result<String, RenderError> {
-    let template = pages(language_of(view, frame))?.get_template(template(view)).map_err(RenderError::new)?;
+    let template = pages(language_of(view, frame))?.get_template(template(view, details)).map_err(RenderError::new)?;
     template.render(context(view, frame, details)).map_err(RenderError::new)
 }
 
@@ -61,7 +61,7 @@ struct Files;
 static PAGES: LazyLock<[(Language, Result<Environment<'static>, RenderError>); 2]> =
     LazyLock::new(|| Language::OFFERED.map(|language| (language, environment(language))));
 
-fn template(view: &View) -> &'static str {
+fn template(view: &View, details: &Details) -> &'static str {
     match view {
         View::Home(_) => "home.html",
         View::Event(_) => "event.html",
@@ -73,6 +73,8 @@ fn template(view: &View) -> &'static str {
         View::Tickets(_) => "tickets.html",
         View::Place(_) => "place.html",
         View::SignIn(_) => "house/sign-in.html",
+        View::Evenings(_) if details.office.figures.is_some() => "house/figures.html",
+        View::Evenings(_) if details.office.comparison.is_some() => "house/comparison.html",
         View::Evenings(_) => "house/evenings.html",
         View::Console(_) => "house/console.html",
         View::FoundOrders(_) => "house/orders.html",

@@ -44,7 +44,8 @@ fn every_text_is_used_and_every_language_has_it() {
     seen.extend((1..=7).flat_map(|day| [format!("weekday-{day}"), format!("weekday-short-{day}")]));
     seen.extend(["span-hours".to_owned(), "span-seconds".to_owned(), "clock-utc".to_owned()]);
     // Only files for spreadsheets have these.
-    seen.extend(["report-payment", "report-on-its-way"].map(str::to_owned));
+    seen.extend(["report-payment", "report-on-its-way", "report-refund", "report-sales"].map(str::to_owned));
+    seen.extend(["guests-last-name", "guests-wheelchairs", "figures-time", "figures-in-minutes"].map(str::to_owned));
     assert_eq!(seen.difference(&english).collect::<Vec<_>>(), Vec::<&String>::new(), "used, but missing");
     assert_eq!(english.difference(&seen).collect::<Vec<_>>(), Vec::<&String>::new(), "exists, but is never used");
     assert_eq!(english.symmetric_difference(&Texts::ids(Language::German)).collect::<Vec<_>>(), Vec::<&String>::new());

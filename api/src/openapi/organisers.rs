@@ -11,7 +11,7 @@ use crate::bodies::kept_back::{
 use crate::bodies::line::{LinkBody, MessageInput, StatusBody};
 use crate::bodies::orders::{OrderBody, OrderChange, OrderList, RefundInput, RefundedBody};
 use crate::bodies::preview::Preview;
-use crate::bodies::reports::{GuestList, SaleReport, SalesBody};
+use crate::bodies::reports::{FiguresBody, FiguresList, GuestList, SaleReport, SalesBody};
 use crate::bodies::sale::{SaleBody, SaleInput};
 use crate::bodies::showtimes::{MadeShowtime, ShowtimeBody, ShowtimeInput};
 use crate::bodies::venues::{MadeVenue, VenueInput, VenueList};
@@ -292,11 +292,26 @@ fn reports() -> Vec<Call> {
         )
         .gives::<SaleReport<'_>>(200, "The figures"),
         table(
+            call(
+                "getFigures",
+                "GET /showtimes/{showtime}/figures",
+                "Tells how far buyers got, where they gave up, and how fast a showtime sold.",
+            )
+            .gives::<FiguresBody>(200, "The figures")
+            .refuses(&[Code::Upgrading]),
+        ),
+        table(
+            call("compareFigures", "GET /figures", "Gives the figures of several showtimes side by side.")
+                .query("showtimeIds", text(), "Up to 20 ids, with commas between them. Default: the next 20 showtimes.")
+                .gives::<FiguresList>(200, "The figures of each")
+                .refuses(&[Code::OutOfBounds, Code::NoSuchShowtime, Code::Upgrading]),
+        ),
+        table(
             call("getSales", "GET /showtimes/{showtime}/sales", "Lists what was sold by day, channel and category.")
                 .gives::<SalesBody<'_>>(200, "What was sold"),
         ),
         table(
-            call("listGuests", "GET /showtimes/{showtime}/guests", "Lists who comes, by name.")
+            call("listGuests", "GET /showtimes/{showtime}/guests", "Lists who comes, by last name.")
                 .gives::<GuestList<'_>>(200, "Who comes"),
         ),
     ]

@@ -9,6 +9,7 @@
 mod amended;
 mod directory;
 mod error;
+mod office;
 mod sender;
 mod shard;
 mod silence;

@@ -123,6 +123,7 @@ impl Shard {
         showtime.live_holds += 1;
         if let Some(ticket) = ticket {
             showtime.line.note_hold(ticket, now);
+            self.note_choice(showtime_id, ticket);
         }
         self.deadlines.insert(expires_at, Due::Hold(id));
 

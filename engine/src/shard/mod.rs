@@ -15,6 +15,7 @@ mod box_office;
 mod closing;
 mod commands;
 mod deadlines;
+mod demand;
 mod due_refunds;
 mod facts;
 mod hold;
@@ -23,6 +24,7 @@ mod lots;
 #[cfg(any(test, feature = "model"))]
 pub(crate) mod model;
 mod order;
+mod order_notes;
 mod outage;
 pub(crate) mod payment_history;
 mod pictures;
@@ -76,6 +78,8 @@ pub struct Shard {
     /// The generations of links that were replaced, by the counters of their orders.
     links: Table<u8>,
     pictures: pictures::Pictures,
+    /// What organisers did to orders, by the counters of the orders.
+    notes: Table<Vec<crate::OrderNote>>,
     /// Places of orders that were refunded although the buyer keeps them.
     paid_back: Table<Places>,
     /// Buyers of the newest holds that have ended, by the counters of the holds.
@@ -129,6 +133,7 @@ impl Shard {
             names: Table::default(),
             links: Table::default(),
             pictures: pictures::Pictures::default(),
+            notes: Table::default(),
             paid_back: Table::default(),
             past_holders: Table::default(),
             under_way: Table::default(),

@@ -35,6 +35,8 @@ impl Shard {
             }
             &ShardQuery::Link(order) => ShardAnswer::Link(self.link_of(order).ok()),
             &ShardQuery::Picture(house, event) => ShardAnswer::Picture(self.pictures.get(house, event).cloned()),
+            ShardQuery::Demand(id) => return self.demand(*id),
+            ShardQuery::OrderNotes(id) => ShardAnswer::OrderNotes(self.order_notes(*id)),
             ShardQuery::SoldByChannel(id) => return self.sold_by_channel(*id),
             &ShardQuery::Remembers(request) => ShardAnswer::Remembers(self.state.remembers(request)),
             ShardQuery::AreaSizes(id) => {

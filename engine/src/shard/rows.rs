@@ -35,6 +35,8 @@ const TABLE_PAST_HOLDERS: u8 = 0x38;
 const TABLE_NAMES: u8 = 0x39;
 /// Pages of the generations of links.
 const TABLE_LINKS: u8 = 0x3a;
+/// Pages of what organisers did to orders.
+const TABLE_NOTES: u8 = 0x3f;
 
 fn whole(reason: impl Into<String>) -> CorruptRow {
     CorruptRow { key: String::new(), reason: reason.into() }
@@ -93,6 +95,7 @@ impl Shard {
         self.names.write_all(TABLE_NAMES, &[], rows);
         self.links.write_all(TABLE_LINKS, &[], rows);
         self.pictures.write_all(rows);
+        self.notes.write_all(TABLE_NOTES, &[], rows);
     }
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
@@ -113,6 +116,7 @@ impl Shard {
         self.names.write_dirty(TABLE_NAMES, &[], rows);
         self.links.write_dirty(TABLE_LINKS, &[], rows);
         self.pictures.write_dirty(rows);
+        self.notes.write_dirty(TABLE_NOTES, &[], rows);
     }
 
     fn finish_showtimes(&mut self, loading: &mut BTreeMap<ShowtimeId, Loading>) -> Result<(), CorruptRow> {
@@ -185,6 +189,10 @@ impl Shard {
                 self.links.load_page(page, row)?;
             }
             TABLE_PICTURES => self.pictures.load(row)?,
+            TABLE_NOTES => {
+                let [page] = row.key_parts()?;
+                self.notes.load_page(page, row)?;
+            }
             TABLE_NAMES => {
                 let [page] = row.key_parts()?;
                 self.names.load_page(page, row)?;

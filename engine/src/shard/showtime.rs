@@ -70,6 +70,8 @@ pub(super) const TABLE_ATTENDANCE: u8 = 0x24;
 pub(super) const TABLE_HEARD: u8 = 0x25;
 /// Pages of buyers who came back after a missed call.
 pub(super) const TABLE_RETURNED: u8 = 0x26;
+/// Pages of the tickets with which something was ever held.
+pub(super) const TABLE_CHOSE: u8 = 0x2f;
 
 /// The tables of the line.
 const LINE_TABLES: LineTables = LineTables {
@@ -191,6 +193,8 @@ pub(crate) struct Showtime {
     pub(super) addresses: Addresses,
     /// The time that was given to sessions beyond their first end, by ticket number.
     pub(crate) extended: Table<Millis>,
+    /// The tickets with which something was ever held, by number.
+    pub(super) chose: Table<bool>,
     is_new: bool,
     settings_dirty: bool,
     areas_dirty: bool,
@@ -246,6 +250,7 @@ impl Showtime {
             closing: Fact::default(),
             addresses: Addresses::new(),
             extended: Table::default(),
+            chose: Table::default(),
             is_new: false,
             settings_dirty: true,
             areas_dirty: true,
@@ -603,6 +608,7 @@ impl Showtime {
         self.earlier_prices.write_all(TABLE_EARLIER_PRICES, id, rows);
         self.called_off.write_all(TABLE_CALLED_OFF, id, rows);
         self.extended.write_all(TABLE_EXTENDED, &[id], rows);
+        self.chose.write_all(TABLE_CHOSE, &[id], rows);
         self.line.write_all(LINE_TABLES, id, rows);
     }
 
@@ -633,6 +639,7 @@ impl Showtime {
         self.earlier_prices.write_dirty(TABLE_EARLIER_PRICES, id, rows);
         self.called_off.write_dirty(TABLE_CALLED_OFF, id, rows);
         self.extended.write_dirty(TABLE_EXTENDED, &[id], rows);
+        self.chose.write_dirty(TABLE_CHOSE, &[id], rows);
         self.line.write_dirty(LINE_TABLES, id, rows);
     }
 }
@@ -678,9 +685,8 @@ pub(super) fn parse_key(table: u8, row: &Row) -> Result<(ShowtimeId, u64), Corru
         TABLE_PROGRESS | TABLE_AREAS | TABLE_BLOCKS | TABLE_OFFERS | TABLE_ACCESSIBLE | TABLE_DRAW_TIMES
         | TABLE_ADDRESSES | TABLE_CLOSING | TABLE_AREA_SIZES | TABLE_EARLIER_PRICES | TABLE_CALLED_OFF
         | TABLE_CALLS | TABLE_ATTENDANCE => (row.key_parts::<1>()?[0], 0),
-        TABLE_SEATS | TABLE_EXTENDED | TABLE_TICKETS | TABLE_SEGMENTS | TABLE_ROOTS | TABLE_HEARD | TABLE_RETURNED => {
-            row.key_parts::<2>()?.into()
-        }
+        TABLE_SEATS | TABLE_EXTENDED | TABLE_TICKETS | TABLE_SEGMENTS | TABLE_ROOTS | TABLE_HEARD | TABLE_RETURNED
+        | TABLE_CHOSE => row.key_parts::<2>()?.into(),
         _ => return Err(row.corrupt("an unknown table")),
     };
     Ok((ShowtimeId(id), page))
@@ -729,6 +735,7 @@ impl Showtime {
             TABLE_AREA_SIZES => self.sized_areas.load(row)?,
             TABLE_EARLIER_PRICES => self.earlier_prices.load(row)?,
             TABLE_CALLED_OFF => self.called_off.load(row)?,
+            TABLE_CHOSE => self.chose.load_page(page, row)?,
             TABLE_EXTENDED => self.extended.load_page(page, row)?,
             TABLE_TICKETS => self.line.load_tickets(page, row)?,
             TABLE_SEGMENTS => self.line.load_segments(page, row)?,

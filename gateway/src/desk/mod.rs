@@ -10,7 +10,7 @@
 //! |---|---|
 //! | buyers, in the order in which they meet them | `catalogue`, `line`, `draw`, `standing`, `channels`, `accessible`, `holds`, `checkout`, `addresses`, `payments`, `orders`, `pass_keys`, `short_links` |
 //! | organisers who prepare a sale | `sign_in`, `venues`, `events`, `outline`, `drafts`, `overlap`, `selling` |
-//! | organisers while it sells | `steering`, `settings`, `amend`, `about`, `kept_back`, `areas`, `seat_words`, `box_office`, `refunds`, `sales`, `movements` |
+//! | organisers while it sells | `steering`, `settings`, `amend`, `about`, `kept_back`, `areas`, `seat_words`, `box_office`, `refunds`, `sales`, `last_names`, `movements`, `demand` |
 //! | operators | `cluster`, `reach` |
 //! | nobody who waits | `reconciler`, `presence`, `beacons` |
 
@@ -25,6 +25,7 @@ mod catalogue;
 mod channels;
 mod checkout;
 mod cluster;
+mod demand;
 mod done;
 mod drafts;
 mod draw;
@@ -32,6 +33,7 @@ mod due_groups;
 mod events;
 mod holds;
 mod kept_back;
+mod last_names;
 mod line;
 mod movements;
 mod operators;
@@ -62,12 +64,14 @@ pub(crate) use areas::AreaNow;
 pub(crate) use beacons::bring_rounds;
 pub(crate) use box_office::OrderSearch;
 pub(crate) use channels::{Channel, MadeCode};
+pub(crate) use demand::{COMPARED_MAX, ShowDemand};
 pub(crate) use done::Done;
 pub(crate) use drafts::{Answers, Draft, DraftChange};
 pub(crate) use draw::Proof;
 pub(crate) use events::EventChange;
 pub(crate) use holds::{Found, HeldHere, Reason, SeatRequest, Shopper, Wishes, best_of, seat_ids};
 pub(crate) use kept_back::BlocksChanged;
+pub(crate) use last_names::last_name;
 pub(crate) use line::Queued;
 pub(crate) use movements::{Movements, Sums};
 pub(crate) use operators::ClusterOverview;
@@ -77,7 +81,7 @@ pub(crate) use overlap::Named;
 pub(crate) use payments::Paid;
 pub(crate) use reach::watch_clock;
 pub(crate) use refunds::{Part, RefundPreview, left as left_of};
-pub(crate) use sales::{Guests, quantity};
+pub(crate) use sales::{Guests, quantity, wheelchair_spaces};
 pub(crate) use seat_words::{read as read_seats, write as write_seats, write_places};
 pub(crate) use selling::NewShowtime;
 pub(crate) use settings::{SaleChange, Settings};

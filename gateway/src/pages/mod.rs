@@ -116,6 +116,8 @@ table! {
     POST "/organiser/orders/{order}/refund" House => organiser::order::refund;
     POST "/organiser/orders/{order}/address" House => organiser::order::readdress;
     POST "/organiser/orders/{order}/link" House => organiser::order::link;
+    GET "/organiser/figures" House => organiser::demand::compare;
+    GET "/organiser/showtimes/{showtime}/figures" House => organiser::demand::show_one;
     GET "/organiser/showtimes/{showtime}/report" House => organiser::report::show_sales;
     GET "/organiser/showtimes/{showtime}/guests" House => organiser::report::show_guests;
     GET "/organiser/showtimes/{showtime}/seats" House => organiser::seats::show_kept;

@@ -58,6 +58,7 @@ pub(crate) async fn page(
         let turns = turns(desk, &Session::read(headers, &site), &kept_queues(headers, &site), None).await;
         details.line.turns = Some(turns.into_iter().flatten().collect());
     }
+    details.office.site = site.url("");
     match vestibule_web::render_with(&view, &frame, &details) {
         Ok(page) => {
             let mut response = html(problem.status(), page, site.is_https());

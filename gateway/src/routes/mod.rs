@@ -71,6 +71,8 @@ table! {
     GET "/drafts" House => drafts::list;
     PATCH "/showtimes/{showtime}/sale" House => showtimes::update_sale;
     GET "/showtimes/{showtime}/report" House => reports::figures;
+    GET "/showtimes/{showtime}/figures" House => reports::demand;
+    GET "/figures" House => reports::compare;
     GET "/showtimes/{showtime}/sales" House => reports::sales;
     GET "/showtimes/{showtime}/guests" House => reports::guests;
     GET "/showtimes/{showtime}/areas" House => areas::list;

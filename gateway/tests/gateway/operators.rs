@@ -76,7 +76,7 @@ async fn only_those_who_run_the_cluster_touch_it() {
 async fn a_silent_node_is_named_first_and_holds_up_nobody() {
     let world = world(3, true);
     let mut admin = signed_in(&world).await;
-    assert!(admin.page.says("All is well") && admin.page.says("Any one node may fail without loss."));
+    assert!(admin.page.says("All systems are healthy") && admin.page.says("Any one node can fail without loss."));
     let body = see(&world).await;
     assert_eq!((&body["troubles"], &body["groups"][1]["leader"]), (&json!([]), &json!(2)), "{body}");
     assert_eq!(
@@ -96,7 +96,7 @@ async fn a_silent_node_is_named_first_and_holds_up_nobody() {
         assert!(look < 3, "{}", admin.page.html);
         tokio::time::sleep(Duration::from_secs(2)).await;
     }
-    assert!(admin.page.says("If one more node fails, some groups may stand still."));
+    assert!(admin.page.says("If one more node fails, some groups may stop."));
     // Another node leads its groups now.
     let body = see(&world).await;
     assert_eq!(body["groups"][1]["leader"], 3, "{body}");
@@ -118,7 +118,7 @@ async fn without_a_majority_nobody_leads() {
     assert!(body["groups"].as_array().unwrap().iter().all(|group| group["leader"].is_null()), "{body}");
     admin.open("/cluster").await.expect(200, "cluster");
     assert!(
-        admin.page.says("Nodes 2 and 3 cannot be reached; 3 groups have no majority and stand still"),
+        admin.page.says("Nodes 2 and 3 cannot be reached; 3 groups have no majority and have stopped"),
         "{}",
         admin.page.html
     );
@@ -130,7 +130,7 @@ async fn a_node_is_drained_and_taken_back() {
     let world = world(4, true);
     let mut admin = signed_in(&world).await;
     admin.submit("/cluster", &[("drain", "4")]).await.expect(200, "cluster");
-    assert!(admin.page.says("Node 4 gives its groups away.") && admin.page.says("Drained"), "{}", admin.page.html);
+    assert!(admin.page.says("Node 4 is handing over its groups.") && admin.page.says("Drained"), "{}", admin.page.html);
     assert_eq!(see(&world).await["nodes"][3]["state"], "draining");
     admin.submit("/cluster", &[("activate", "4"), ("undo", "1")]).await.expect(200, "cluster");
     assert!(!admin.page.says("class=\"toast\""));
@@ -138,7 +138,7 @@ async fn a_node_is_drained_and_taken_back() {
 
     // Removing a node needs confirmation, since it cannot be undone.
     admin.open("/cluster?remove=4").await.expect(200, "cluster");
-    assert!(admin.page.says("Remove node 4 for good?"));
+    assert!(admin.page.says("Remove node 4 permanently?"));
     assert_eq!(see(&world).await["nodes"][3]["state"], "active");
     admin.submit("/cluster", &[("remove", "4")]).await.expect(200, "cluster");
     assert_eq!(see(&world).await["nodes"][3]["state"], "leaving");

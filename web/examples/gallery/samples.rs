@@ -12,6 +12,8 @@ mod choosing;
 mod cluster;
 #[path = "details.rs"]
 mod details;
+#[path = "office.rs"]
+mod office;
 #[path = "planner.rs"]
 mod planner;
 #[path = "reports.rs"]
@@ -146,6 +148,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     about::add_all(&mut samples);
     turns::add_all(&mut samples);
     choosing::add_all(&mut samples);
+    office::add_all(&mut samples);
     samples
 }
 

@@ -297,6 +297,10 @@ pub(super) async fn make(comparison: &mut Comparison<'_>) {
         report_details(token, showtime);
         sales(token, showtime);
         sales_file(token, showtime, FileFormat::Csv);
+        showtime_figures(token, showtime);
+        showtime_figures_file(token, showtime, FileFormat::Xlsx);
+        compare_figures(token, std::slice::from_ref(showtime));
+        figures_file(token, std::slice::from_ref(showtime), FileFormat::Csv);
         guests(token, showtime);
         guests_file(token, showtime, FileFormat::Xlsx);
     }

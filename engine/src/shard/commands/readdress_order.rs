@@ -2,13 +2,16 @@
 
 use crate::group_state::check_email;
 use crate::shard::Shard;
-use crate::{Outcome, ReaddressOrder, Refusal};
+use crate::{OrderChanged, Outcome, ReaddressOrder, Refusal};
 
 impl Shard {
     pub(crate) fn readdress_order(&mut self, ask: &ReaddressOrder) -> Result<Outcome, Refusal> {
         check_email(&ask.email)?;
-        self.order(ask.order)?;
+        let from = self.order(ask.order)?.email.clone();
 
+        if from != ask.email {
+            self.note_order(ask.order, OrderChanged::Readdressed { from });
+        }
         self.move_address(ask.order, &ask.email);
         Ok(Outcome::Ordered { order: Box::new(self.order_mut(ask.order).clone()) })
     }

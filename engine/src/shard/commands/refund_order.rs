@@ -57,6 +57,7 @@ impl Shard {
     pub(crate) fn refund_part(&mut self, ask: &RefundPart, events: &mut Events) -> Result<Outcome, Refusal> {
         let Refund { part, charged, keeps_places, amount } = self.refund_of(ask)?;
 
+        self.note_order(ask.order, crate::OrderChanged::Refunded { amount, reason: ask.reason.clone() });
         let free = exchanged(&part, &Places::default(), &charged);
         if keeps_places {
             self.change_paid_back(ask.order, &charged, &Places::default());

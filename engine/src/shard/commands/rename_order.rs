@@ -2,14 +2,17 @@
 
 use super::place_named_order::check_name;
 use crate::shard::Shard;
-use crate::{Outcome, Refusal, RenameOrder};
+use crate::{OrderChanged, Outcome, Refusal, RenameOrder};
 
 impl Shard {
     pub(crate) fn rename_order(&mut self, ask: &RenameOrder) -> Result<Outcome, Refusal> {
         check_name(self.state.rules(), &ask.name)?;
         let order = Box::new(self.order(ask.order)?.clone());
 
-        self.names.remove(ask.order.counter());
+        let from = self.names.remove(ask.order.counter());
+        if from.as_ref() != Some(&ask.name) {
+            self.note_order(ask.order, OrderChanged::Renamed { from });
+        }
         self.names.insert(ask.order.counter(), ask.name.clone());
         Ok(Outcome::Ordered { order })
     }

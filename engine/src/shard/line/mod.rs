@@ -7,7 +7,7 @@
 //! One file per topic: [`ticket`] (what is stored of one), [`joining`] (taking a ticket and giving it up), [`drawing`]
 //! (opening, and the proofs of the draw), [`admission`] (credit and steps), [`gaps`] (places given up), [`claims`]
 //! (sessions and missed claims), [`returned`] (who missed a claim and came back), [`presence`] (who inside is still
-//! there), [`rows`] and [`audit`].
+//! there), [`progress`] (how far tickets got), [`rows`] and [`audit`].
 
 pub(super) mod admission;
 mod audit;
@@ -16,6 +16,7 @@ mod drawing;
 mod gaps;
 mod joining;
 mod presence;
+mod progress;
 mod returned;
 mod rows;
 mod ticket;
@@ -35,6 +36,7 @@ use std::collections::BTreeSet;
 use ticket::{Flag, Ticket};
 
 pub(crate) use admission::Step;
+pub(crate) use progress::Progress;
 pub(crate) use rows::LineTables;
 
 /// Tickets per page.

@@ -49,6 +49,7 @@ fn no_query_reads_many_orders_at_once() {
     let filter = OrderFilter { organisation, limit: 1_000, ..OrderFilter::default() };
     let long = [
         ShardQuery::Report(showtime),
+        ShardQuery::Demand(showtime),
         ShardQuery::Sales { showtime, days: vec![Timestamp(0)] },
         ShardQuery::Orders(filter.clone()),
         ShardQuery::Orders(OrderFilter { showtime: Some(showtime), ..filter.clone() }),
@@ -84,4 +85,27 @@ fn orders_that_come_during_a_query_are_counted_once() {
     let ShardAnswer::Report(Some(report)) = rest(&shard).finish(&shard) else { panic!("another answer") };
     let orders = [(OrderState::PendingPayment, 1), (OrderState::Canceled, ORDERS)];
     assert_eq!((report.orders, report.holds), (orders.into(), 1));
+}
+
+#[test]
+fn a_line_of_a_million_is_counted_in_short_looks_while_more_join() {
+    let mut world = World::with_bounds(Bounds::PRODUCT);
+    world.is_checked = false;
+    assert!(!world.run("0s box sale fifo").starts_with("refused"));
+    let mut shard = world.shard;
+    let join = |shard: &mut Shard, users: std::ops::Range<u128>| {
+        let join = |user| ShardCommand::JoinQueue(JoinQueue { showtime: showtime_id(), user: UserId(user) });
+        let batch: Vec<_> = users.map(|user| Envelope { request: None, command: join(user) }).collect();
+        assert!(shard.apply(Timestamp(0), &batch).iter().all(|reply| reply.result.is_ok()));
+    };
+    (0..1_000).for_each(|batch| join(&mut shard, batch * 1_000..(batch + 1) * 1_000));
+    let (mut look, mut looks) = (shard.look(&ShardQuery::Demand(showtime_id())), 0);
+    while let Look::More(rest) = look {
+        join(&mut shard, 1_000_000 + looks..1_000_001 + looks);
+        (look, looks) = (rest(&shard), looks + 1);
+    }
+    let Look::Answer(ShardAnswer::Demand(Some(demand))) = look else { panic!("another answer") };
+    let line = demand.line.unwrap();
+    assert!((10..100).contains(&looks), "{looks} looks");
+    assert_eq!(u128::from(line.queued.still + line.called.still), 1_000_000 + looks);
 }
