@@ -46,7 +46,6 @@ fn an_order_is_found_and_one_of_its_seats_given_back_by_keyboard() {
     office.see(".notice.done");
     let left = office.run("return document.querySelectorAll('input[name=seat]').length");
     assert_eq!(left, 1, "{}", office.see("main"));
-    office.press("form[action$='/link'] button");
     office.see("#link");
     axe::check(&office, "order with a link");
 
@@ -54,7 +53,6 @@ fn an_order_is_found_and_one_of_its_seats_given_back_by_keyboard() {
     let link = office.run("return document.querySelector('#link').value");
     let phone = driver.window_without_script(PHONE.0, PHONE.1);
     phone.open(link.as_str().expect("a link"));
-    phone.press("form[action^='/place/'] button");
     phone.see("article.ticket");
 }
 

@@ -230,12 +230,15 @@ impl Desk {
         tracing::info!(order = %id, by = %organiser.user, "a link to the tickets of an order was made");
         let owner = Caller { user: order.user, is_guest: false, staff: None, by_cookie: false, ..caller };
         let ticket = TicketId { showtime: order.showtime, number: order.ticket.unwrap_or_default() };
-        Ok(PlaceGrant { owner, ticket, position: 0, starts_at: showtime.info.starts_at })
+        Ok(PlaceGrant { owner, ticket, position: 0, starts_at: showtime.starts_at() })
     }
 }
 
-/// The order with this id, with or without the prefix.
+/// The order with this id, with or without the prefix, or with this number as its tickets have it: `1-0042`.
 fn order_named(text: &str) -> Option<OrderId> {
+    if let Some((group, counter)) = text.split_once('-') {
+        return Some(OrderId::new(GroupId(group.parse().ok()?), counter.parse::<u32>().ok()?.into()));
+    }
     let text = text.to_lowercase();
     text.parse().or_else(|_| format!("order_{text}").parse()).ok()
 }

@@ -8,7 +8,7 @@ use crate::mirror::{OnTheBill, Showtime};
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::sync::Arc;
-use vestibule_engine::{Currency, Demand, Money, ShowtimeId, Stage, Timestamp};
+use vestibule_engine::{Demand, Money, ShowtimeId, Stage, Timestamp};
 use vestibule_web::Language;
 
 /// The most showtimes side by side.
@@ -90,7 +90,7 @@ impl ShowDemand {
 
     /// Gross, returned and net.
     pub(crate) fn money(&self) -> [Money; 3] {
-        let currency = self.showtime.info.prices.first().map_or(Currency(*b"XXX"), |price| price.currency);
+        let currency = self.showtime.info.currency;
         let (gross, returned) = (self.demand.gross, self.demand.returned);
         [gross, returned, gross.saturating_sub(returned)].map(|amount| Money { amount, currency })
     }
@@ -119,10 +119,11 @@ impl ShowDemand {
         };
         let step = |name: &str| steps.iter().find(|step| step.name == name);
         let zone = zones::named(self.bill.zone(info.venue));
-        let time = zones::local(info.starts_at, &zone).map(|at| format!("{:02}:{:02}", at.hour(), at.minute()));
+        let time =
+            zones::local(self.showtime.starts_at(), &zone).map(|at| format!("{:02}:{:02}", at.hour(), at.minute()));
         let mut row = vec![
             Cell::Text(self.bill.event.details.title.clone()),
-            Cell::Day(zones::day(info.starts_at, &zone)),
+            Cell::Day(zones::day(self.showtime.starts_at(), &zone)),
             Cell::Text(time.unwrap_or_default()),
         ];
         row.extend(Step::NAMES.map(|name| number(step(name).map(|step| step.reached))));

@@ -11,8 +11,9 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    BoughtView, Currency, Money, OrderFilter, OrderId, OrderState, PaymentOutcome, Places, ShowtimeId, Timestamp,
+    BoughtView, Money, OrderFilter, OrderId, OrderState, PaymentOutcome, Places, ShowtimeId, Timestamp,
 };
 use vestibule_web::Language;
 
@@ -69,7 +70,12 @@ impl Desk {
             (Movements { showtime, list: Vec::new(), by_category: BTreeMap::new() }, self.clock.now());
         for _ in 0..PAGES_MAX {
             let (orders, next) = self.cluster.orders(id.group(), filter.clone()).await?;
-            orders.iter().for_each(|bought| movements.add(bought, &categories, now, &zone));
+            // After the orders, so that the prices of all of them are known.
+            movements.showtime.read_particulars(Consistency::Linearizable).await?;
+            let particulars = movements.showtime.particulars();
+            for bought in &orders {
+                movements.add(bought, particulars.prices_of(bought.order.hold), &categories, now, &zone);
+            }
             if next.is_none() {
                 movements.list.sort_by_key(|movement| (movement.day, movement.order));
                 return Ok(movements);
@@ -80,11 +86,16 @@ impl Desk {
     }
 }
 
+fn worth(prices: &[Money], category: usize, seats: i64) -> i64 {
+    prices.get(category).map_or(0, |price| price.amount.saturating_mul(seats))
+}
+
 impl Movements {
     /// Adds those of an order. They add up to what it has taken and returned, also if it no longer lists every payment.
     fn add(
         &mut self,
         BoughtView { order, refunded, .. }: &BoughtView,
+        prices: &[Money],
         categories: &[usize],
         now: Timestamp,
         zone: &TimeZone,
@@ -92,7 +103,7 @@ impl Movements {
         let kept = (order.state == OrderState::Completed).then_some(&order.places);
         let sold = self.count(kept.into_iter().chain([refunded]), categories);
         let returned = order.refunded.amount.saturating_add(order.refund_due.amount);
-        self.add_to_categories(&sold, &self.count([refunded], categories), order.captured.amount, returned);
+        self.add_to_categories(prices, &sold, &self.count([refunded], categories), order.captured.amount, returned);
         let mut moved: Vec<_> = order.payments.iter().collect();
         moved.retain(|payment| {
             payment.outcome == PaymentOutcome::Succeeded && payment.amount.currency == order.total.currency
@@ -103,7 +114,7 @@ impl Movements {
 
         let (came, went) = (|gross| Sums { gross, ..Sums::default() }, |returned| Sums { returned, ..Sums::default() });
         let sale = |(category, seats): (usize, i64)| {
-            (paid_at, Purpose::Sale(category), Sums { seats, ..came(self.worth(category, seats)) })
+            (paid_at, Purpose::Sale(category), Sums { seats, ..came(worth(prices, category, seats)) })
         };
         let mut lines: Vec<_> = sold.into_iter().map(sale).collect();
         lines.extend(moved.iter().map(|payment| match payment.refund {
@@ -144,13 +155,10 @@ impl Movements {
         counts
     }
 
-    fn worth(&self, category: usize, seats: i64) -> i64 {
-        self.showtime.info.prices.get(category).map_or(0, |price| price.amount.saturating_mul(seats))
-    }
-
     /// Shares out what an order has taken and returned. Goodwill has a category only if the order has just one.
     fn add_to_categories(
         &mut self,
+        prices: &[Money],
         sold: &BTreeMap<usize, i64>,
         back: &BTreeMap<usize, i64>,
         gross: i64,
@@ -159,9 +167,9 @@ impl Movements {
         let mut rest = Sums { seats: 0, gross, returned };
         let mut shares = Vec::new();
         for (&category, &seats) in sold {
-            let (back, gross) = (back.get(&category).copied().unwrap_or(0), self.worth(category, seats));
+            let (back, gross) = (back.get(&category).copied().unwrap_or(0), worth(prices, category, seats));
             let is_all = sold.len() == 1 && gross == rest.gross;
-            let returned = if is_all { rest.returned } else { self.worth(category, back).min(rest.returned) };
+            let returned = if is_all { rest.returned } else { worth(prices, category, back).min(rest.returned) };
             (rest.gross, rest.returned) = (rest.gross - gross, rest.returned - returned);
             shares.push((category, Sums { seats: seats - back, gross, returned }));
         }
@@ -187,7 +195,7 @@ impl Movements {
 
     /// Gross, returned and net.
     pub(crate) fn money(&self, sums: Sums) -> [Money; 3] {
-        let currency = self.showtime.info.prices.first().map_or(Currency(*b"XXX"), |price| price.currency);
+        let currency = self.showtime.info.currency;
         [sums.gross, sums.returned, sums.gross.saturating_sub(sums.returned)].map(|amount| Money { amount, currency })
     }
 

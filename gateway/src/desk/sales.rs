@@ -83,24 +83,31 @@ impl Desk {
         let bill = self.on_the_bill(showtime.info.event).await.ok();
         let zone = crate::ground::zones::named(bill.as_ref().and_then(|bill| bill.zone(showtime.info.venue)));
         let days = days_until(self.clock.now(), &zone)?;
-        let begins = days.iter().map(|(_, at)| *at).collect();
-        let found = self.cluster.sales(id, begins).await?;
-        let sold = found.sold.into_iter().filter_map(|sold| {
-            let category = usize::from(sold.category.0);
-            let price = *showtime.info.prices.get(category)?;
-            let amount = price.amount.saturating_mul(i64::try_from(sold.quantity).unwrap_or(i64::MAX));
-            Some(Sold {
-                day: days.get(sold.day as usize)?.0,
-                channel: sold.channel,
-                category,
-                quantity: sold.quantity,
-                revenue: Money { amount, ..price },
-            })
+        let (found, worth) = self.takings(&showtime, days.iter().map(|(_, at)| *at).collect()).await?;
+        let sold = found.sold.into_iter().zip(worth).filter_map(|(sold, revenue)| {
+            let (day, category) = (days.get(sold.day as usize)?.0, usize::from(sold.category.0));
+            Some(Sold { day, channel: sold.channel, category, quantity: sold.quantity, revenue })
         });
         let returned = found.returned.into_iter().filter_map(|back| {
             Some(Returned { day: days.get(back.day as usize)?.0, channel: back.channel, amount: back.amount })
         });
         Ok(Sales { sold: sold.collect(), returned: returned.collect(), showtime })
+    }
+
+    /// The sales, and what each line of what is sold is worth.
+    async fn takings(&self, showtime: &Showtime, begins: Vec<Timestamp>) -> Result<(SalesView, Vec<Money>), Fault> {
+        if let Some(takings) = self.cluster.takings(showtime.id(), begins.clone()).await? {
+            return Ok(takings);
+        }
+        // The cluster is being upgraded, so no price has changed yet.
+        let (sales, particulars) = (self.cluster.sales(showtime.id(), begins).await?, showtime.particulars());
+        let worth = sales.sold.iter().map(|sold| {
+            let price = particulars.prices.get(usize::from(sold.category.0)).map_or(0, |price| price.amount);
+            let amount = price.saturating_mul(i64::try_from(sold.quantity).unwrap_or(i64::MAX));
+            Money { amount, currency: showtime.info.currency }
+        });
+        let worth = worth.collect();
+        Ok((sales, worth))
     }
 
     /// What a showtime of the caller's house has sold, in spans that begin at these times.

@@ -21,8 +21,8 @@ use vestibule_api::media::Media;
 use vestibule_api::since::Since;
 use vestibule_cluster::{ClusterCalls, Consistency, Position};
 use vestibule_engine::{
-    EventId, EventRecord, GroupId, Money, OrganisationId, SeatsView, Sequence, ShardAnswer, ShardQuery, ShowtimeId,
-    ShowtimeRecord, ShowtimeView, Timestamp, VenueId,
+    Currency, EventId, EventRecord, GroupId, Money, OrganisationId, SeatsView, Sequence, ShardAnswer, ShardQuery,
+    ShowtimeId, ShowtimeRecord, ShowtimeView, Timestamp, VenueId,
 };
 
 /// While a new status is fetched, an old one is served up to this many times its normal age.
@@ -40,8 +40,7 @@ pub(crate) struct ShowtimeInfo {
     pub(crate) event: EventId,
     pub(crate) venue: VenueId,
     pub(crate) seat_map_version: u32,
-    pub(crate) starts_at: Timestamp,
-    pub(crate) prices: Vec<Money>,
+    pub(crate) currency: Currency,
 }
 
 impl From<&ShowtimeRecord> for ShowtimeInfo {
@@ -52,8 +51,7 @@ impl From<&ShowtimeRecord> for ShowtimeInfo {
             event: record.event,
             venue: record.venue,
             seat_map_version: record.seat_map_version,
-            starts_at: record.starts_at,
-            prices: record.prices.clone(),
+            currency: record.prices.first().map_or(Currency(*b"XXX"), |price| price.currency),
         }
     }
 }

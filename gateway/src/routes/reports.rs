@@ -114,7 +114,7 @@ fn figures_body(found: &ShowDemand) -> FiguresBody {
     FiguresBody {
         showtime_id: found.showtime.id().to_string(),
         title: found.bill.event.details.title.clone(),
-        starts_at: Time(found.showtime.info.starts_at),
+        starts_at: Time(found.showtime.starts_at()),
         steps: steps.collect(),
         paid_outside_queue: found.paid_outside(),
         for_sale: demand.for_sale,
@@ -214,7 +214,7 @@ fn kind(query: &Query) -> Result<Option<Kind>, Problem> {
 async fn name_of(desk: &Desk, what: &str, language: Language, showtime: &Showtime) -> String {
     let (what, info) = (word(what, language), &showtime.info);
     let named = desk.on_the_bill(info.event).await.ok().and_then(|bill| {
-        let at = zones::local(info.starts_at, &zones::named(bill.zone(info.venue)))?;
+        let at = zones::local(showtime.starts_at(), &zones::named(bill.zone(info.venue)))?;
         let title: String = bill.event.details.title.chars().take(TITLE_LEN_MAX).collect();
         Some(format!("{title} {} {:02}{:02}", at.date(), at.hour(), at.minute()))
     });

@@ -36,7 +36,7 @@ async fn a_short_link_opens_the_tickets_anywhere_until_it_is_replaced() {
     // The box office reads it out, and replaces it for those who have lost their browser.
     let mut office = signed_in(&world, HOUSE).await;
     assert!(office.open(&format!("/organiser{order}")).await.says(&new["/t/".len()..]));
-    office.submit(&format!("/organiser{order}/link"), &[]).await;
+    office.submit(&format!("/organiser{order}/link"), &[("renew", "1")]).await;
     assert_eq!(phone.open(&new).await.status, 410);
     let call = world.get(&format!("{order}/short-link")).token(&world.organizer().await);
     let newest = call.send().await.expect(StatusCode::OK);

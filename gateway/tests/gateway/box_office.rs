@@ -189,14 +189,15 @@ async fn the_box_office_gives_a_seat_back_changes_the_address_and_makes_a_link()
     assert_eq!(find(&world, &own, "q=ann@").await.0, ["ann@example.org"]);
 
     // The link opens the tickets on a new device, and nothing else.
-    office.submit(&format!("{path}/link"), &[]).await;
-    let link = office.page.link(&format!("{ORIGIN}/place/"));
+    let link = office.page.link(&format!("{ORIGIN}/t/"));
     let link = link.strip_prefix(ORIGIN).unwrap();
     let mut phone = Browser::new(&world);
     assert_eq!(phone.open(&format!("/orders/{id}")).await.status, 404);
-    phone.open(link).await.expect(200, "place");
-    phone.submit(link, &[]).await.expect(200, "paid");
-    assert_eq!(phone.path, format!("/orders/{id}"));
+    phone.open(link).await.expect(200, "paid");
+    // The number that stands on the tickets finds the order.
+    assert!(phone.page.says("1-0001"));
+    assert_eq!(find(&world, &own, "q=1-0001").await.0, ["ann@example.org"]);
+    assert!(find(&world, &own, "q=555-0001").await.0.is_empty());
     assert!(phone.open("/organiser/orders").await.status == 401);
 }
 

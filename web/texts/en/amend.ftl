@@ -38,7 +38,7 @@ repay-failed = Failed
 repay-by-hand = The payment provider cannot send refunds, so you need to pay these amounts back yourself.
 repay-again = Refunds carry on if you close this page. It updates in { $time }.
 repay-stop = Stop updating
-repay-told = Buyers see the cancellation when they open their tickets. No e-mail is sent.
+repay-told = Buyers see the cancellation when they open their tickets. No email is sent.
 repay-orders = See their orders and addresses
 repay-failures = { $count ->
     [one] { $count } refund failed
@@ -82,7 +82,7 @@ amend-access-hint = Steps, lifts, toilets, hearing loop.
 amend-venue-button = Save the venue
 amend-done-venue = The venue is saved.
 amend-seller = Your contact details and terms
-amend-email = E-mail for buyers’ questions
+amend-email = Email for buyers’ questions
 amend-phone = Telephone
 amend-returns = Can tickets be returned?
 amend-returns-hint = One sentence, shown above the order button. If you leave it empty, buyers read that they cannot.

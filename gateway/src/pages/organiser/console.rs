@@ -116,6 +116,7 @@ async fn draw(
         undo,
         is_new,
     });
+    visit.tell_change(&showtime, bill.as_deref());
     visit.details.pace = typed("rate").zip(typed("inside")).map(|(rate, inside)| [rate, inside]);
     // If this fails, only the areas are missing.
     visit.details.areas =

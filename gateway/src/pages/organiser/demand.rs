@@ -27,7 +27,7 @@ pub(crate) async fn show_one(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: 
     let desk = visit.desk.clone();
     let found = patiently(|| desk.see_demand(caller, id)).await?;
     let mut dates: Vec<_> = found.bill.on_offer().map(|other| (other.starts_at, other.showtime)).collect();
-    dates.sort_by_key(|(at, _)| at.0.abs_diff(found.showtime.info.starts_at.0));
+    dates.sort_by_key(|(at, _)| at.0.abs_diff(found.showtime.starts_at().0));
     visit.details.office.dates = dates.iter().take(COMPARED_MAX).map(|(_, id)| id.to_string()).collect();
     visit.details.office.figures = Some(figures(&found).await);
     page(visit, found.showtime.info.organisation).await

@@ -23,7 +23,7 @@ const EVENINGS_MAX: usize = 200;
 const AT_ONCE: usize = 8;
 
 /// `GET /organiser`. With `?drafts=1` it lists the drafts.
-pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<Response, Problem> {
+pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Result<Response, Problem> {
     let desk = visit.desk.clone();
     let house = caller.organiser()?.organisation()?;
     let drafts = patiently(|| desk.drafts_of(house)).await?;
@@ -54,9 +54,10 @@ pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<R
             Ok(status) => figures(desk, caller, &showtime, Some(&bill), &status).await.ok(),
             Err(_) => None,
         };
-        Some(Evening { show: show(&showtime, Some(&bill)), figures })
+        Some((Evening { show: show(&showtime, Some(&bill)), figures }, (showtime, bill)))
     });
-    let rows: Vec<_> = rows.buffered(AT_ONCE).filter_map(std::future::ready).collect().await;
+    let (rows, shown): (Vec<_>, Vec<_>) = rows.buffered(AT_ONCE).filter_map(std::future::ready).unzip().await;
+    shown.iter().for_each(|(showtime, bill)| visit.tell_change(showtime, Some(bill)));
     let more = if past { "past=1&" } else { "" };
     let next = next.map(|next| format!("/organiser?{more}cursor={next}"));
     let name = desk.house_name(house).await;

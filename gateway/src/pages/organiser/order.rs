@@ -5,11 +5,11 @@ use super::question::{ask, refund_row};
 use super::seen::{Field, marks, take_in};
 use crate::desk::{OrderHere, Part, left_of, write_places};
 use crate::http::extract::{Id, Query};
-use crate::http::links::place_link;
+use crate::http::links::{place_link, short_link};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::scene::bill_of;
-use crate::pages::values::{items, moment, money, show};
+use crate::pages::values::{items, moment, money, order_number, show};
 use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -45,9 +45,10 @@ struct Extras {
 pub(crate) async fn show_one(
     Id(id): Id<OrderId>,
     caller: Caller,
-    visit: Visit,
+    mut visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
+    visit.details.ticket.renewed = query.text("renewed").is_some();
     let done = query.text("did").and_then(|did| OrderDone::ALL.into_iter().find(|done| done.as_str() == did));
     draw(id, caller, visit, Extras { done, ..Extras::default() }).await
 }
@@ -137,9 +138,14 @@ pub(crate) async fn readdress(
     }
 }
 
-/// `POST /organiser/orders/{order}/link`: shows the page with a link that opens the tickets.
-pub(crate) async fn link(Id(id): Id<OrderId>, caller: Caller, visit: Visit, _: Form) -> Result<Response, Problem> {
+/// `POST /organiser/orders/{order}/link`: with `renew`, replaces the link to the tickets. Without, shows a link with which
+/// the buyer goes on with an unpaid order on another device.
+pub(crate) async fn link(Id(id): Id<OrderId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     let desk = visit.desk.clone();
+    if !form.text("renew").is_empty() {
+        let done = patiently(|| desk.renew_link(caller, id, &form.key)).await?;
+        return visit.go_on(&format!("{}?renewed=1", path_of(id)), Some((id.group(), done.index)), None);
+    }
     let grant = patiently(|| desk.share_order(caller, id)).await?;
     let (url, ends_at) = patiently(|| place_link(&desk, grant, Some(id))).await?;
     let link = Some(TicketLink { url, ends_at: moment(ends_at, None) });
@@ -192,6 +198,11 @@ async fn draw(id: OrderId, caller: Caller, mut visit: Visit, extras: Extras) -> 
     let notice = extras.refused.as_ref().filter(|_| !is_beside).and_then(notice_of);
     visit.details.seen = marks(&fields(&order.email, name.as_deref()));
     visit.details.theirs = extras.theirs;
+    visit.details.ticket.number = order_number(id);
+    if order.state == OrderState::Completed {
+        let code = patiently(|| desk.link_code(caller, id)).await?;
+        visit.details.ticket.link = Some((desk.site().url(&short_link(&code)), code));
+    }
     let view = HouseOrder {
         order: id.to_string(),
         email,

@@ -202,7 +202,7 @@ fn read(
     let opens = time("opens", &before.opens, are_places_fixed(status));
     let closes = time("closes", &before.closes, status.view.state == QueueState::Closed);
     // A sale without an end closes when the show begins.
-    let closes = closes.map(|at| at.unwrap_or(showtime.info.starts_at));
+    let closes = closes.map(|at| at.unwrap_or(showtime.starts_at()));
     let (opens_at, closes_at) = (opens.unwrap_or(sale.opens_at), closes.or(sale.closes_at));
     if (opens.is_some() || closes.is_some()) && opens_at.zip(closes_at).is_some_and(|(opens, closes)| opens >= closes) {
         wrong.entry(if closes.is_some() { "closes" } else { "opens" }.to_owned()).or_insert(Wrong::Order);
