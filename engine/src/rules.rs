@@ -88,6 +88,8 @@ pub struct Rules {
     pub counts_choices: bool,
     /// Refunds with their reasons, and changes of address and name, are remembered with their order.
     pub keeps_order_notes: bool,
+    /// While a line calls nobody because no seat is free for everybody, the seats of a channel are held without a ticket.
+    pub codes_pass_full_lines: bool,
 }
 
 impl Rules {
@@ -124,6 +126,7 @@ impl Rules {
             tells_standstill: is_third,
             counts_choices: is_third,
             keeps_order_notes: is_third,
+            codes_pass_full_lines: is_third,
         }
     }
 }

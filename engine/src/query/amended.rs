@@ -14,6 +14,8 @@ pub struct Particulars {
     pub cancellation: Option<Cancellation>,
     /// Whether nothing is free, and nothing held that could become free.
     pub is_sold_out: bool,
+    /// Whether the seats of channels are held without a ticket, because nothing else is free.
+    pub lets_codes_pass: bool,
     /// Log time of the last change of this showtime.
     pub updated_at: Timestamp,
 }

@@ -40,6 +40,7 @@ impl Showtime {
             earlier: self.earlier_prices().to_vec(),
             cancellation: self.called_off.as_ref().map(|called_off| called_off.cancellation.clone()),
             is_sold_out: counts.all(|counts| counts.of(SeatState::Available) == 0 && counts.of(SeatState::Held) == 0),
+            lets_codes_pass: self.lets_codes_pass(),
             updated_at: self.updated_at,
         }
     }

@@ -62,7 +62,14 @@ impl Amended {
 /// What is true of a showtime of which nothing has changed.
 pub(super) fn as_scheduled(record: &ShowtimeRecord) -> Particulars {
     let (prices, updated_at) = (record.prices.clone(), Timestamp(0));
-    Particulars { prices, earlier: Vec::new(), cancellation: None, is_sold_out: false, updated_at }
+    Particulars {
+        prices,
+        earlier: Vec::new(),
+        cancellation: None,
+        is_sold_out: false,
+        lets_codes_pass: false,
+        updated_at,
+    }
 }
 
 impl Showtime {

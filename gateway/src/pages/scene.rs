@@ -18,6 +18,8 @@ pub(super) struct Scene {
     pub(super) channel: Option<Channel>,
     /// Free seats of that channel.
     pub(super) opened: Vec<SeatId>,
+    /// Whether they are held without a place in line.
+    pub(super) passes_line: bool,
     pub(super) now: Timestamp,
 }
 
@@ -53,7 +55,7 @@ impl Scene {
                 self.standing.ticket.as_ref().is_some_and(|ticket| ticket.state == TicketState::Shopping)
             }
         };
-        self.takes_holds() && is_admitted && !self.is_sold_out()
+        self.takes_holds() && (is_admitted || self.passes_line) && !self.is_sold_out()
     }
 
     pub(super) fn is_sold_out(&self) -> bool {

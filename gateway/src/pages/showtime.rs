@@ -6,7 +6,7 @@
 
 use super::form::Form;
 use super::orders::order_path;
-use super::scene::{Scene, as_of, bill_of, path_of, pay_path_of};
+use super::scene::{Scene, as_of, bill_of, left, path_of, pay_path_of};
 use super::visit::{FrameSettings, Visit, is_passing, notice_of};
 use super::{checkout, lapse, line, seats, turns, values};
 use crate::desk::quantity;
@@ -17,6 +17,7 @@ use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
+use vestibule_cluster::Consistency;
 use vestibule_engine::{HoldId, OrderState, OrderView, ShowtimeId, TicketId};
 use vestibule_web::View;
 use vestibule_web::views::{Bought, Loss, Notice};
@@ -92,14 +93,19 @@ async fn draw(
             Some(channel) => desk.seats_of_channel(id, channel).await?,
             None => Vec::new(),
         };
-        Ok((status, standing, channel, opened))
+        let mut passes_line = !opened.is_empty() && left(&status.view) == 0;
+        if passes_line {
+            showtime.read_particulars(Consistency::AppliedMin(0)).await?;
+            passes_line = showtime.particulars().lets_codes_pass;
+        }
+        Ok((status, standing, channel, opened, passes_line))
     };
-    let (status, standing, channel, opened) = match seen.await {
+    let (status, standing, channel, opened, passes_line) = match seen.await {
         Ok(seen) => seen,
         Err(problem) if is_passing(&problem) => return line::lost(visit, &showtime, show).await,
         Err(problem) => return Err(problem),
     };
-    let scene = Scene { showtime, status, bill, show, standing, channel, opened, now: desk.clock.now() };
+    let scene = Scene { showtime, status, bill, show, standing, channel, opened, passes_line, now: desk.clock.now() };
 
     // The form of a checkout, and the hold that it showed.
     let of_checkout = refused.as_ref().and_then(|refused| Some((refused.form, refused.form.parsed::<HoldId>("hold")?)));

@@ -40,7 +40,11 @@ impl Sale {
         let zones: Vec<Value> = ["Stalls", "Circle"].into_iter().filter_map(zone).collect();
         let categories = json!([{"name": "Stalls"}, {"name": "Circle"}]);
         let plan = json!({"name": "Hall", "categories": categories, "zones": zones, "size": {"width": 9, "height": 9}});
-        (sale["method"], sale["opensAt"]) = (json!("passthrough"), json!("2026-11-20T09:00:00Z"));
+        match sale["method"] {
+            Value::Null => sale["method"] = json!("passthrough"),
+            _ => world.cluster.follow_newest_rules(),
+        }
+        sale["opensAt"] = json!("2026-11-20T09:00:00Z");
         let venue = json!({"name": "Theatre Royal", "city": "London", "country": "GB", "plan": plan});
         let showtime = world.showtime_in(venue, sale).await;
         Self { world, showtime }
@@ -260,6 +264,27 @@ async fn a_code_leads_to_its_seats() {
     assert_eq!(offered(press(&mut bob, "find", &[("quantity", "2")]).await), "Circle-B-3 Circle-B-4");
     assert_eq!(held(press(&mut bob, "swap", &[]).await), "Circle-B-3 Circle-B-4");
     assert_eq!(sale.world.seats_in_truth(&sale.showtime)["counts"]["held"], 4);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_code_passes_the_queue_once_nothing_else_is_left() {
+    let sale = Sale::with(&["Stalls A: oo", "Circle A: ooo"], json!({"method": "fifo"})).await;
+    let link = sale.for_press(&["Circle-A-1", "Circle-A-2", "Circle-A-3"]).await;
+    let (mut ann, mut critic) = (Browser::new(&sale.world), Browser::new(&sale.world));
+    let join = format!("{}/join", sale.path());
+    assert!(critic.open(&link).await.says(&join), "while there are seats for everybody, everybody queues");
+    ann.open(&sale.path()).await;
+    ann.submit(&join, &[("enter", "1")]).await.expect(200, "seats");
+    press(&mut ann, "find", &[("quantity", "2")]).await;
+    crate::turns::live_through(&sale.world, 4).await;
+
+    critic.open(&link).await.expect(200, "seats");
+    assert_eq!(held(press(&mut critic, "keep", &[("seats", "Circle-A-1")]).await), "Circle-A-1");
+    assert_eq!(held(press(&mut critic, "keep", &[("add", "Circle-A-2")]).await), "Circle-A-1 Circle-A-2");
+    let order = format!("/holds/{}/order", critic.open(&format!("{}?pay=1", sale.path())).await.hold());
+    let typed = [("name", "A Critic"), ("email", "critic@example.org"), ("card", "tok_ok")];
+    critic.submit(&order, &typed).await.expect(200, "paid");
+    assert!(Browser::new(&sale.world).open(&sale.path()).await.says(&join), "without a code there is the queue");
 }
 
 #[tokio::test(start_paused = true)]

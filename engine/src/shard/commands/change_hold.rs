@@ -28,7 +28,7 @@ impl Shard {
                 (Method::Draw | Method::Fifo, Some(ticket)) => Some(standing_of(showtime, ticket, ask.user)?),
                 _ => None,
             };
-            self.check_may_hold(id, standing)?;
+            self.check_may_hold(id, standing, hold.channel.as_deref())?;
             let more = match choice {
                 SeatChoice::Best(best) => best.quantity,
                 SeatChoice::Named(_) | SeatChoice::Area { .. } => count(&added),

@@ -26,7 +26,7 @@ impl Shard {
             _ => None,
         };
         let wanted = showtime.named_places(&ask.choice)?;
-        self.check_may_hold(ask.showtime, standing)?;
+        self.check_may_hold(ask.showtime, standing, channel)?;
         let wanted_count = match &ask.choice {
             SeatChoice::Best(best) => best.quantity,
             SeatChoice::Named(_) | SeatChoice::Area { .. } => count(&wanted),
@@ -63,7 +63,8 @@ impl Shard {
         }
 
         // Change, and tell.
-        let (ticket, ttl) = (standing.and(ask.ticket), sale.hold_ttl);
+        let ticket = ask.ticket.filter(|_| matches!(standing, Some(Standing::Shopping { .. })));
+        let ttl = sale.hold_ttl;
         let id = self.make_hold(ask.showtime, ask.user, ticket, places, ttl, events);
         if ask.channel.is_some() {
             self.holds.get_mut(id.counter()).expect("it was made just now").channel.clone_from(&ask.channel);
@@ -85,7 +86,12 @@ impl Shard {
     }
 
     /// Refuses a buyer who may not hold anything now. In a sale with a line, `standing` is that of the ticket.
-    pub(crate) fn check_may_hold(&self, id: ShowtimeId, standing: Option<Standing>) -> Result<(), Refusal> {
+    pub(crate) fn check_may_hold(
+        &self,
+        id: ShowtimeId,
+        standing: Option<Standing>,
+        channel: Option<&str>,
+    ) -> Result<(), Refusal> {
         let showtime = self.showtime(id)?;
         let has_line = match showtime.sale().method {
             Method::Reject => return Err(Refusal::SaleRejects),
@@ -100,11 +106,18 @@ impl Shard {
             QueueState::Prequeue if has_line && is_shopping => {}
             _ => return Err(self.wrong_queue_state(id)),
         }
-        if has_line && !is_shopping { Err(Refusal::NotAdmitted) } else { Ok(()) }
+        let is_passing = channel.is_some() && showtime.lets_codes_pass();
+        if has_line && !is_shopping && !is_passing { Err(Refusal::NotAdmitted) } else { Ok(()) }
     }
 }
 
 impl Showtime {
+    /// Whether the seats of channels are held without a ticket. Nothing else is free then, so nobody in line is passed
+    /// over, and the line would never call those who have a code.
+    pub(crate) fn lets_codes_pass(&self) -> bool {
+        self.line.may_be_passed() && !self.has_free_seats()
+    }
+
     /// The places that a choice names. None for a search for the best seats: it runs once it is clear that the buyer
     /// may have any.
     pub(crate) fn named_places(&self, choice: &SeatChoice) -> Result<Places, Refusal> {

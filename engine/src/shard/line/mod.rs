@@ -349,6 +349,10 @@ impl Line {
         self.rules.calls_for_free_seats
     }
 
+    pub(crate) fn may_be_passed(&self) -> bool {
+        self.rules.codes_pass_full_lines && self.sells_openly && self.head.state == QueueState::Open
+    }
+
     pub(crate) fn sells_openly(&self) -> bool {
         self.sells_openly
     }

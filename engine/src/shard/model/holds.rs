@@ -250,7 +250,7 @@ impl Model {
             show.ticket_of(number, ask.user)?;
         }
         let mut places = named(show, &ask.choice)?;
-        let ticket = self.admitted(id, ask.user, ask.ticket)?;
+        let ticket = self.admitted(id, ask.user, ask.ticket, ask.channel.is_some())?;
         let sale = &show.sale;
         let wanted = if let SeatChoice::Best(best) = &ask.choice { best.quantity } else { size(&places) };
         if wanted > sale.seats_per_hold_max {
@@ -294,22 +294,29 @@ impl Model {
         Ok(Outcome::Held { hold: Box::new(self.hold_view(hold)) })
     }
 
+    pub(super) fn lets_codes_pass(&self, id: ShowtimeId) -> bool {
+        let show = &self.shows[&id];
+        let is_full = || self.showtime_view(id).availability.iter().all(|counts| counts.available == 0);
+        self.level >= 3 && show.sells_openly && show.state == QueueState::Open && is_full()
+    }
+
     /// Whether this buyer may hold anything now, and with which ticket.
     fn admitted(
         &self,
         id: ShowtimeId,
         user: UserId,
         ticket: Option<TicketNumber>,
+        has_code: bool,
     ) -> Result<Option<TicketNumber>, Refusal> {
         let show = self.show(id)?;
         match show.sale.method {
             Method::Reject => Err(Refusal::SaleRejects),
             Method::Passthrough if show.state == QueueState::Open => Ok(None),
             Method::Draw | Method::Fifo if show.lets_hold(ticket) => {
-                let number = ticket.ok_or(Refusal::NotAdmitted)?;
-                let index = show.ticket_of(number, user)?;
-                match show.tickets[index].at {
-                    At::Shopping(_) => Ok(Some(number)),
+                let index = ticket.map(|number| show.ticket_of(number, user)).transpose()?;
+                match index.map(|index| &show.tickets[index].at) {
+                    Some(At::Shopping(_)) => Ok(ticket),
+                    _ if has_code && self.lets_codes_pass(id) => Ok(None),
                     _ => Err(Refusal::NotAdmitted),
                 }
             }
@@ -422,7 +429,7 @@ impl Model {
         }
         let sale = self.shows[&id].sale.clone();
         if let Some(choice) = &ask.add {
-            self.admitted(id, ask.user, hold.ticket)?;
+            self.admitted(id, ask.user, hold.ticket, hold.channel.is_some())?;
             let wanted = if let SeatChoice::Best(best) = choice { best.quantity } else { size(&more) };
             if size(&kept) + wanted > sale.seats_per_hold_max {
                 return Err(Refusal::TooManySeats { max: sale.seats_per_hold_max });

@@ -292,3 +292,22 @@ fn until_when_places_for_wheelchairs_are_kept_is_remembered() {
         0s org accessible 8761  => refused: accessibleOpensHours is out of bounds: 8761 is not between 0 and 8760
     "#]]);
 }
+
+#[test]
+fn a_code_needs_no_ticket_while_nothing_else_is_free() {
+    check(expect![[r#"
+        0s org raise 3                                      => done
+        0s org sale fifo                                    => created 1
+        0s org block A1 A2 A3 via=press                     => done
+        0s org block A4 A5 A6 A7 A8 B1 B2 B3 B4 B5 B6 B7 B8 => done
+        1s ann hold A1 via=press                            => refused: the ticket has not been admitted
+        1s org size capacity=10 kept=10                     => done
+        1s bob hold A1                                      => refused: the ticket has not been admitted
+        1s ann hold A1 via=press                            => h1 of ann: A1, 5000 until 301s
+        1s org unblock B8                                   => unblocked camera: B8
+        1s eve hold A2 via=press                            => refused: the ticket has not been admitted
+        1s org block B8                                     => done
+        2s org pause                                        => done
+        2s eve hold A2 via=press                            => refused: the ticket has not been admitted
+    "#]]);
+}
