@@ -1,7 +1,7 @@
 //! What the list of events says of a showtime: its prices, and whether it is sold out or called off. It is read without the
 //! showtime's layout, which may be megabytes.
 
-use super::amended::as_scheduled;
+use super::showtime::as_scheduled;
 use crate::ground::flights::Flights;
 use lru::LruCache;
 use parking_lot::Mutex;

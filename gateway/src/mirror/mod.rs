@@ -4,10 +4,9 @@
 //!
 //! `layout`: a venue's seats and their names. `showtime`: one showtime, with its `seats` and the `rooms` of its streams. `feed`:
 //! follows the `events` of a group. `cache`: all showtimes and layouts. `catalogue`: the list of events, for searches.
-//! `playbill`: single events, for pages, with `glances` at their showtimes and their `pictures`. `amended`: what changes
+//! `playbill`: single events, for pages, with `glances` at their showtimes and their `pictures`. `showtime::amended`: what changes
 //! about a showtime while it sells.
 
-mod amended;
 mod cache;
 mod catalogue;
 mod events;

@@ -1,6 +1,10 @@
 //! One showtime in the cache: what never changes, its seats from the feed, its public status.
 
-use super::amended::Amended;
+mod amended;
+
+pub(super) use amended::as_scheduled;
+
+use self::amended::Amended;
 use super::events::GroupEvents;
 use super::layout::Layout;
 use super::own_writes::{AWAIT_MAX, Fact, OwnWrites};
@@ -62,7 +66,7 @@ pub(crate) struct Showtime {
     pub(crate) layout: Arc<Layout>,
     /// The clients of the live streams.
     pub(crate) rooms: Rooms,
-    pub(super) amended: Amended,
+    amended: Amended,
     pub(super) cluster: ClusterCalls,
     config: Arc<GatewayConfig>,
     events: Arc<GroupEvents>,

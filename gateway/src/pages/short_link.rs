@@ -5,25 +5,20 @@
 
 use super::form::Form;
 use super::orders::{Opened, order_page, order_path};
-use super::tickets::list;
+use super::tickets::{COOKIE, LINKS_MAX, TYPED_LEN_MAX, list, remembered};
 use super::visit::{Visit, patiently};
 use crate::http::extract::{Id, Query};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
-use crate::http::session::{cookie, set_cookie};
+use crate::http::session::set_cookie;
 use axum::extract::Path;
 use axum::response::Response;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
 use vestibule_engine::OrderId;
 
-const COOKIE: &str = "links";
-/// How many links a browser remembers, the newest first.
-const LINKS_MAX: usize = 12;
 /// As long as browsers keep a cookie: 400 days.
 const COOKIE_SECS: u64 = 400 * 24 * 60 * 60;
-/// No code is longer, even with spaces.
-const TYPED_LEN_MAX: usize = 60;
 
 /// `GET /t/{code}`
 pub(super) async fn open(
@@ -67,14 +62,4 @@ pub(super) async fn renew(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Resu
     let (desk, caller) = (visit.desk.clone(), visit.known()?);
     let done = patiently(|| desk.renew_link(caller, id, &form.key)).await?;
     visit.go_on(&format!("{}?renewed=1#link", order_path(id)), Some((id.group(), done.index)), None)
-}
-
-/// The codes of the links that this browser has opened.
-pub(super) fn remembered(visit: &Visit, headers: &HeaderMap) -> Vec<String> {
-    let codes = cookie(headers, COOKIE, &visit.desk.site()).unwrap_or_default();
-    let is_code = |code: &&str| {
-        (1..=TYPED_LEN_MAX).contains(&code.len())
-            && code.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
-    };
-    codes.split('.').filter(is_code).take(LINKS_MAX).map(str::to_owned).collect()
 }

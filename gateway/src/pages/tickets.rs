@@ -2,12 +2,12 @@
 
 use super::orders::keep_seconds;
 use super::scene::bill_of;
-use super::short_link::remembered;
 use super::values::{money, show};
 use super::visit::{FrameSettings, Visit, patiently};
 use crate::desk::{left_of, quantity};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
+use crate::http::session::cookie;
 use axum::response::Response;
 use futures::future::join_all;
 use http::{HeaderMap, StatusCode};
@@ -15,6 +15,13 @@ use std::collections::BTreeSet;
 use vestibule_engine::{Belongings, Money, OrderState};
 use vestibule_web::View;
 use vestibule_web::views::{MyTickets, Notice, OrderCard};
+
+/// The cookie that remembers the short links that were opened.
+pub(super) const COOKIE: &str = "links";
+/// How many links a browser remembers, the newest first.
+pub(super) const LINKS_MAX: usize = 12;
+/// No code is longer, even with spaces.
+pub(super) const TYPED_LEN_MAX: usize = 60;
 
 /// `GET /tickets`
 pub(super) async fn show_all(visit: Visit, headers: HeaderMap) -> Result<Response, Problem> {
@@ -83,4 +90,14 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
     }
     let settings = FrameSettings { notice: (!is_complete).then_some(Notice::Incomplete), ..FrameSettings::default() };
     visit.page(status, &View::Tickets(tickets), settings).await
+}
+
+/// The codes of the links that this browser has opened.
+pub(super) fn remembered(visit: &Visit, headers: &HeaderMap) -> Vec<String> {
+    let codes = cookie(headers, COOKIE, &visit.desk.site()).unwrap_or_default();
+    let is_code = |code: &&str| {
+        (1..=TYPED_LEN_MAX).contains(&code.len())
+            && code.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
+    };
+    codes.split('.').filter(is_code).take(LINKS_MAX).map(str::to_owned).collect()
 }

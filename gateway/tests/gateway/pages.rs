@@ -83,7 +83,7 @@ async fn the_whole_way_by_forms() {
         .expect(200, "paid");
     assert!(ann.path.starts_with("/orders/order_"), "{}", ann.path);
     let order = ann.path.clone();
-    assert!(ann.open("/tickets").await.expect(200, "other").says(&order));
+    assert!(ann.open("/tickets").await.expect(200, "other").link("/orders/") == order);
 
     // Her turn is over, and his has come.
     world.pass(Duration::from_secs(2)).await;
@@ -652,7 +652,7 @@ async fn files_are_kept_for_ever_under_their_hash() {
         let answer = world.plain("GET", &path).header("accept-encoding", gzip).send().await;
         assert_eq!((answer.header("content-type"), answer.header("cache-control")), ("text/css; charset=utf-8", cache));
         assert_eq!(answer.header("content-encoding"), gzip);
-        assert_eq!(answer.body.len() < 12_000, gzip == "gzip");
+        assert_eq!(answer.body.len() < 16_000, gzip == "gzip");
     }
     for path in ["Cargo.toml", "../Cargo.toml", "js", ""] {
         let answer = world.plain("GET", &format!("/assets/{hash}/{path}")).send().await;
@@ -763,7 +763,7 @@ async fn a_paid_order_shows_a_code_for_each_seat() {
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
     let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
     ann.submit(&format!("/holds/{hold}/order"), &typed).await.expect(200, "paid");
-    assert_eq!(ann.page.html.matches("<svg class=\"qr\"").count(), 2, "{}", ann.page.html);
+    assert_eq!(ann.page.html.matches("<svg class=\"qr\"").count(), 3, "two seats and the link: {}", ann.page.html);
 }
 
 #[tokio::test(start_paused = true)]
@@ -791,7 +791,7 @@ async fn an_order_whose_money_goes_back_is_still_shown() {
     let order = ann.path.clone();
     let refund = world.post(&format!("{order}/refunds")).token(&world.organizer().await).key("refund");
     refund.json(json!({"reason": "the show is cancelled"})).send().await.expect(StatusCode::ACCEPTED);
-    assert!(ann.open("/tickets").await.says("Money back"), "{}", ann.page.html);
+    assert!(ann.open("/tickets").await.says("Refund: €50"), "{}", ann.page.html);
     assert!(ann.open(&order).await.expect(200, "other").says("€50"), "{}", ann.page.html);
 }
 

@@ -103,12 +103,12 @@ async fn people_see_how_old_a_status_is() {
     let page = format!("/showtimes/{dead}");
     let look = || world.plain("GET", &page).header("accept", "text/html").send();
     let says = |answer: &Answer, text: &str| String::from_utf8_lossy(&answer.body).contains(text);
-    assert!(!says(&look().await, "This is how it stood"));
+    assert!(!says(&look().await, "Last updated"));
     world.cluster.silent_groups.lock().insert(group_of(&dead));
     world.pass(Duration::from_secs(60)).await;
     let answer = look().await;
     assert_eq!(answer.status, StatusCode::OK);
-    assert!(says(&answer, "This is how it stood at 8:59"), "{}", String::from_utf8_lossy(&answer.body));
+    assert!(says(&answer, "Last updated at 8:59"), "{}", String::from_utf8_lossy(&answer.body));
 }
 
 #[tokio::test(start_paused = true)]

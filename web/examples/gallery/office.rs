@@ -76,6 +76,9 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     with(samples, "house-orders", "ticked").ticks = ticks.clone();
     with(samples, "house-orders", "ticked-full").ticks = Ticks { is_full: true, ..ticks };
 
+    let ticket = &mut like(samples, "house-order", "renewed").details.ticket;
+    let code = "7K2M-9QXA-4T0B-HW3E-C8RN";
+    (ticket.link, ticket.renewed) = (Some((format!("https://tickets.example/t/{code}"), code.to_owned())), true);
     let order = with(samples, "house-order", "notes");
     let note = |what: &str, amount, text: &str| Noted {
         what: what.to_owned(),

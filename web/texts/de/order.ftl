@@ -38,7 +38,6 @@ tickets-bought = Ihre Bestellungen
 tickets-none = Noch keine Karten
 tickets-none-why = Hier stehen Karten, die Sie auf diesem Gerät kaufen oder öffnen. Haben Sie woanders gekauft? Dann öffnen Sie die Karten dort und scannen Sie den Code unter „Auf dem Handy öffnen“.
 order-waits = Noch nicht bezahlt
-order-money-back = Erstattet
 tickets-count = { $count ->
     [one] { $count } Karte
    *[other] { $count } Karten

@@ -38,7 +38,6 @@ tickets-bought = Your orders
 tickets-none = No tickets yet
 tickets-none-why = Tickets you buy or open on this device appear here. If you bought them on another device, open them there and scan the code under “Open on your phone”.
 order-waits = Not paid yet
-order-money-back = Refunded
 tickets-count = { $count ->
     [one] { $count } ticket
    *[other] { $count } tickets

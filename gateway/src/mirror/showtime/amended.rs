@@ -4,7 +4,7 @@
 //! and a cancellation are its group's: they are read again when the public status hints at a change, or when a hold's total
 //! does not add up.
 
-use super::showtime::Showtime;
+use super::Showtime;
 use crate::ground::fault::Fault;
 use crate::ground::flights::Flights;
 use parking_lot::Mutex;
@@ -60,7 +60,7 @@ impl Amended {
 }
 
 /// What is true of a showtime of which nothing has changed.
-pub(super) fn as_scheduled(record: &ShowtimeRecord) -> Particulars {
+pub(in crate::mirror) fn as_scheduled(record: &ShowtimeRecord) -> Particulars {
     let (prices, updated_at) = (record.prices.clone(), Timestamp(0));
     Particulars {
         prices,
@@ -88,7 +88,7 @@ impl Showtime {
     }
 
     /// Reads the billing again if it is old.
-    pub(super) async fn keep_billing_current(self: &Arc<Self>) {
+    pub(in crate::mirror) async fn keep_billing_current(self: &Arc<Self>) {
         let age = self.amended.billing.lock().age();
         if age < FRESH || self.cluster.is_silent(GroupId::DIRECTORY) {
             return;
@@ -115,7 +115,7 @@ impl Showtime {
     }
 
     /// Whoever asks next reads the billing again.
-    pub(super) fn forget_billing(&self) {
+    pub(in crate::mirror) fn forget_billing(&self) {
         self.amended.billing.lock().read_at = None;
     }
 
