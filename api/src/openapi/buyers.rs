@@ -222,6 +222,7 @@ fn orders() -> Vec<Call> {
                 Code::OutOfBounds,
                 Code::NoPaymentProvider,
                 Code::WrongQueueState,
+                Code::ShowtimeCanceled,
                 Code::AddressLimit,
             ]),
         call("getOrder", "GET /orders/{order}", "Shows an order.").gives::<OrderBody>(200, "The order"),

@@ -169,6 +169,7 @@ fn steering() -> Vec<Call> {
     let steer = |id, route, summary| {
         call(id, route, summary).takes_key().gives::<StatusBody<'_>>(200, "The line as it is now").refuses(&[
             Code::WrongQueueState,
+            Code::ShowtimeCanceled,
             Code::NoLine,
             Code::SaleRejects,
             Code::BeaconMissing,
