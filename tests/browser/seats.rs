@@ -31,6 +31,9 @@ fn a_family_with_a_wheelchair_user_chooses_on_a_small_laptop() {
     // The question is asked where the space is chosen, and its answer turns the switch on. Only a page that has loaded
     // the seats can ask it.
     window.see(".map canvas[width]");
+    let is_above = "const box = (it) => document.querySelector(it).getBoundingClientRect();
+        return ['h1', '.chips'].every((it) => box(it).bottom <= box('.map').top)";
+    assert_eq!(window.run(is_above), json!(true), "the map covers neither title nor prices");
     window.press("#seats details[data-row='A'] summary");
     window.press("label:has(> input[value='Stalls-A-23'])");
     window.press("details[data-row='A'] #need button[value=yes]");

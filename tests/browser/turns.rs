@@ -1,6 +1,6 @@
 //! What scripts add to waiting and paying: the call on any page, and a checkout that outlasts the connection.
 
-use crate::support::{Cluster, eventually, turn};
+use crate::support::{Cluster, ask, eventually, turn};
 use crate::{address, axe, driver, join, see_tickets};
 use serde_json::json;
 
@@ -61,4 +61,27 @@ fn a_buyer_pays_without_a_connection_and_the_next_is_called_on_the_home_page() {
     axe::check(&bob, "home with a call");
     bob.press("[data-turn='called'] button");
     bob.see("#best");
+}
+
+#[test]
+fn a_page_that_waits_turns_into_the_cancellation() {
+    let _turn = turn();
+    let Some(driver) = driver("a cancellation in the queue") else { return };
+    let cluster = Cluster::start(1, 1);
+    let token = cluster.token();
+    let showtime = cluster.sell(&token, &["--max-active", "1"]);
+    let (ann, bob) = (driver.window(LAPTOP.0, LAPTOP.1), driver.window(LAPTOP.0, LAPTOP.1));
+    join(&ann, &cluster, &showtime);
+    ann.see("#best");
+    join(&bob, &cluster, &showtime);
+    bob.see("[data-stand='waiting']");
+    let head = format!(
+        "POST /api/v1/showtimes/{showtime}/cancel HTTP/1.1\r\nAuthorization: Bearer {token}\r\n\
+         Content-Type: application/json"
+    );
+    eventually("the date is cancelled", || {
+        ask(cluster.http_address(), &head, r#"{"reason": "A storm"}"#).starts_with("HTTP/1.1 202").then_some(())
+    });
+    assert!(bob.see("main[data-stand='canceled']").contains("A storm"));
+    axe::check(&bob, "a cancelled date");
 }

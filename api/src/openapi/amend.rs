@@ -17,7 +17,7 @@ pub(super) const GROUPS: &[Group] = &[
 fn corrections() -> Vec<Call> {
     vec![
         call("moveShowtime", "POST /showtimes/{showtime}/move", "Gives a showtime another start.")
-            .about("Tickets stay valid. A sale that ended at the old start, or would end after the new one, ends at the new one.")
+            .about("Tickets stay valid. The end of a running sale keeps its distance to the start. Sales that this one has replaced move along.")
             .takes_key()
             .takes::<MoveInput>(json!({"startsAt": "2027-04-10T18:30:00Z", "reason": "The singer is ill."}))
             .gives::<ShowtimeBody>(200, "The showtime as it is now")

@@ -17,12 +17,16 @@ impl Directory {
         if is_new && !ask.may_overlap && is_taken() {
             return Err(Refusal::VenueTaken);
         }
-        if record.state != ShowtimeState::Active {
+        // The tickets of one that was replaced are still valid, and move with its successor.
+        if record.state != ShowtimeState::Active && !self.successors.contains_key(&ask.showtime) {
             return Err(Refusal::InUse);
         }
 
         if is_new {
-            let moved = Move { from: record.starts_at, at: self.state.now, reason: ask.reason.clone() };
+            let (earlier, before) = (self.moves.get(&ask.showtime), record.starts_at);
+            let from = earlier.map(|moved| moved.from).filter(|from| *from != ask.starts_at).unwrap_or(before);
+            let reason = earlier.filter(|_| ask.reason.is_empty()).map_or(&ask.reason, |moved| &moved.reason).clone();
+            let moved = Move { from, at: self.state.now, reason, before };
             self.moves.insert(ask.showtime, moved);
             self.dirty.insert(Dirty::Move(ask.showtime));
             (record.starts_at, record.version) = (ask.starts_at, record.version + 1);

@@ -85,10 +85,12 @@ pub struct Billing {
 /// That a showtime has another start.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Move {
-    /// The start before the last change.
+    /// The start with which it went on sale. If it has gone back to that, the one that it had in between.
     pub from: Timestamp,
-    /// When that change was made.
+    /// When the last change was made.
     pub at: Timestamp,
-    /// Why, in the words of the organiser. It may be empty.
+    /// The last reason that the organiser gave. It may be empty.
     pub reason: String,
+    /// The start before the last change.
+    pub before: Timestamp,
 }

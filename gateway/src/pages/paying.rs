@@ -32,10 +32,15 @@ pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
     let (desk, caller) = (visit.desk.clone(), visit.known()?);
     let (place, pay) = (form.key.step("order"), form.key.step("pay"));
     // Another tab may have changed the seats since the buyer saw them.
-    let has_changed = form.has("seen")
-        && patiently(|| desk.see_hold(caller, id)).await.is_ok_and(|here| mark(&here.hold) != form.text("seen"));
+    let here = if form.has("seen") { patiently(|| desk.see_hold(caller, id)).await.ok() } else { None };
+    let has_changed = here.as_ref().is_some_and(|here| mark(&here.hold) != form.text("seen"));
+    // And the organiser may have moved the show.
+    let starts = here.map(|here| here.showtime.starts_at().0);
+    let has_moved = starts.zip(form.parsed::<u64>("starts")).is_some_and(|(now, seen)| now != seen);
+    visit.details.about.is_just_moved = has_moved;
     let placed = match card_of(&form) {
         _ if has_changed => Err(Problem::new(Code::HoldChanged, "the hold has other seats now")),
+        _ if has_moved => Err(Problem::new(Code::HoldChanged, "the show has another start now")),
         Ok(_) if is_doubtful(&form) => Err(out_of_bounds("email", "it looks mistyped").into()),
         Ok(_) => {
             patiently(|| desk.place_order(caller, id, (form.text("email"), Some(form.text("name"))), &place)).await

@@ -297,8 +297,16 @@ impl Tokens {
         showtime: ShowtimeId,
         code: &str,
     ) -> Result<Option<(String, Timestamp)>, Fault> {
-        let opened = self.ring().await?.channel_of(showtime, code);
-        Ok(opened.filter(|&(_, until)| self.clock.now() < until))
+        let Some((channel, mut until)) = self.ring().await?.channel_of(showtime, code) else { return Ok(None) };
+        if until <= self.clock.now()
+            && let Some(billing) = self.cluster.billing(showtime, Consistency::AppliedMin(0)).await?
+            && let Some(moved) = &billing.moved
+            && [moved.from, moved.before].iter().any(|start| start.0.abs_diff(until.0) < 60_000)
+        {
+            // It was to last until the show, to the minute.
+            until = billing.starts_at;
+        }
+        Ok((self.clock.now() < until).then_some((channel, until)))
     }
 
     async fn sign_for_ticket(

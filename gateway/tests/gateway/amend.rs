@@ -97,6 +97,8 @@ async fn one_button_pays_everybody_back_and_everybody_reads_why() {
     assert!(office.open(&page).await.says("2 orders are refunded: €200 in total"), "{}", office.page.html);
     assert_eq!(office.submit(&format!("{page}/cancel"), &[("reason", " ")]).await.status, 422);
     office.submit(&format!("{page}/cancel"), &[("reason", "A <storm> is coming")]).await;
+    assert!(office.page.says("Cancel the show on") && ann.open(&tickets).await.says("class=\"qr\""), "it only asks");
+    office.submit(&format!("{page}/cancel"), &[("reason", "A <storm> is coming"), ("sure", "1")]).await;
     assert!(office.page.says("This date is cancelled"), "{}", office.page.html);
     let gateway = world.gateway.clone();
     let _reconciler = tokio::spawn(async move { gateway.look_after_money().await });
@@ -119,6 +121,10 @@ async fn one_button_pays_everybody_back_and_everybody_reads_why() {
     assert!(ann.open(&tickets).await.says("We refunded €150") && !ann.page.says("class=\"qr\""));
     assert!(ann.open("/").await.says("Cancelled") && !ann.page.says("from €"));
     assert!(office.open("/organiser").await.says("Cancelled"));
+    for part in ["", "/sale", "/seats", "/guests", "/report", "/figures"] {
+        let page = office.open(&format!("/organiser/showtimes/{showtime}{part}")).await;
+        assert!(page.says("Cancelled") && !page.says("<form class=\"stack") && !page.says("/seats\""), "{part}");
+    }
     let order = json!({"holdId": basket["holdId"], "email": "late@example.org"});
     world.post("/orders").token(&late).key("order").json(order).send().await.expect_problem(409, "showtime_canceled");
     let token = world.organizer().await;
@@ -176,17 +182,32 @@ async fn holds_orders_refunds_and_books_keep_their_prices_on_every_gateway() {
 async fn who_keeps_the_ticket_for_the_new_date_keeps_it() {
     let world = world();
     let other = world.another_gateway().found_at(ORIGIN);
-    let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "closesAt": "2026-12-24T18:30:00Z"});
+    let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "closesAt": "2026-12-24T17:30:00Z"});
     let (showtime, token) = (world.showtime(sale).await, world.organizer().await);
     let mut ann = buyer(&other, &showtime, &["Stalls-A-1"]).await;
     let (tickets, link) = (ann.path.clone(), ann.page.link("/t/"));
     let old = world.post(&format!("{tickets}/link")).token(&token).send().await.expect(StatusCode::OK);
     let old = old["url"].as_str().unwrap().strip_prefix(ORIGIN).unwrap().to_owned();
 
+    let kept = json!({"seats": ["Stalls-B-3"], "reason": "bank", "channel": "bank"});
+    let path = format!("/showtimes/{showtime}");
+    world.post(&format!("{path}/blocks")).token(&token).json(kept).send().await.expect(StatusCode::OK);
+    let code = world.post(&format!("{path}/channels/bank/codes")).token(&token).send().await;
+    let code = code.expect(StatusCode::CREATED)["url"].as_str().unwrap().strip_prefix(ORIGIN).unwrap().to_owned();
+    let mut bob = Browser::new(&world);
+    bob.open(&path).await;
+    bob.submit(&format!("{path}/hold"), &[("seats", "Stalls-B-1")]).await;
+    let order = format!("/holds/{}/order", bob.open(&format!("{path}?pay=1")).await.hold());
+
     let (mut office, page) = (signed_in(&world, HOUSE).await, format!("/organiser/showtimes/{showtime}/change"));
     office.open(&page).await;
     assert!(office.submit(&format!("{page}/move"), &[("starts", "2020-01-01T10:00")]).await.says("in the future"));
-    office.submit(&format!("{page}/move"), &[("starts", "2027-03-13T20:00"), ("why", "The singer is ill")]).await;
+    office.submit(&format!("{page}/move"), &[("starts", "2027-03-12T20:00"), ("why", "The singer is ill")]).await;
+    // A slip of the hand is corrected. Buyers still read the date that they bought, and why.
+    office.submit(&format!("{page}/move"), &[("starts", "2027-03-13T20:00")]).await;
+    let typed = [("name", "Bob Hale"), ("email", "bob@example.org"), ("card", "tok_ok")];
+    assert!(bob.submit(&order, &typed).await.says("just been moved to Sat 13 March"), "{}", bob.page.html);
+    bob.submit(&order, &typed).await.expect(200, "paid");
     assert!(office.page.says("The show has moved"), "{}", office.page.html);
     world.pass(A_WHILE).await;
     let event = format!("/events/{}", event_of(&world, &showtime).await);
@@ -197,15 +218,44 @@ async fn who_keeps_the_ticket_for_the_new_date_keeps_it() {
         assert_eq!(says, [true; 3], "{path}: {}", page.html);
     }
     let found = other.get(&format!("/showtimes/{showtime}")).send().await.expect(StatusCode::OK);
-    assert_eq!(found["sale"]["closesAt"], found["startsAt"]);
+    assert_eq!([&found["sale"]["closesAt"], &found["startsAt"]], ["2027-03-13T19:00:00Z", "2027-03-13T20:00:00Z"]);
     assert!(found["moved"]["from"].as_str().unwrap().starts_with("2026-12-24T18:30"), "{found}");
 
     // Links that would have ended a day after the old date.
     world.jump(Duration::from_secs(70 * 24 * 3_600));
     Browser::new(&other).open(&link).await.expect(200, "paid");
+    assert!(Browser::new(&other).open(&code).await.says("with your code"));
     let mut phone = Browser::new(&other);
     phone.open(&old).await.expect(200, "place");
     phone.submit(&old, &[]).await.expect(200, "paid");
     world.jump(Duration::from_secs(70 * 24 * 3_600));
     assert_eq!(Browser::new(&other).open(&old).await.status, 410);
+}
+
+#[tokio::test(start_paused = true)]
+async fn buyers_of_a_sale_that_was_replaced_move_along_and_are_refunded() {
+    let world = world();
+    let (old, token) = (open_sale(&world).await, world.organizer().await);
+    let mut ann = buyer(&world, &old, &["Stalls-A-1"]).await;
+    let tickets = ann.path.clone();
+    let found = world.get(&format!("/showtimes/{old}")).send().await.expect(StatusCode::OK);
+    let schedule = async |starts: &Value, replaces: &[&str]| {
+        let body = json!({
+            "eventId": found["eventId"], "venueId": found["venueId"], "startsAt": starts, "prices": found["prices"],
+            "replaces": replaces,
+        });
+        let made = world.post("/showtimes").token(&token).json(body).send().await.expect(StatusCode::CREATED);
+        made["showtimeId"].as_str().unwrap().to_owned()
+    };
+    let (new, later) = (schedule(&found["startsAt"], &[&old]).await, json!("2027-03-13T20:00:00Z"));
+    let other = schedule(&later, &[]).await;
+    let call = |id: &str, what: &str, body| world.post(&format!("/showtimes/{id}/{what}")).token(&token).json(body);
+    call(&new, "move", json!({"startsAt": later})).send().await.expect_problem(409, "venue_taken");
+    call(&other, "cancel", json!({"reason": "Nobody came"})).send().await.expect(StatusCode::ACCEPTED);
+    call(&new, "move", json!({"startsAt": later})).send().await.expect(StatusCode::OK);
+    assert!(ann.open(&tickets).await.says("See you on Saturday 13 March"), "{}", ann.page.html);
+
+    let back = call(&new, "cancel", json!({"reason": "A storm"})).send().await.expect(StatusCode::ACCEPTED);
+    assert_eq!(back["outstanding"], eur(5_000));
+    assert!(ann.open(&tickets).await.says("Reason: A storm") && !ann.page.says("class=\"qr\""));
 }

@@ -48,6 +48,8 @@ pub struct Durability {
     ended_waiting: BTreeSet<OfferId>,
     /// Orders with refunded seats, by the log.
     refunded: BTreeSet<OrderId>,
+    /// Showtimes that were called off, by the log: the engine refunds their orders.
+    called_off: BTreeSet<ShowtimeId>,
 }
 
 impl Durability {
@@ -159,7 +161,8 @@ impl Durability {
         if order.user != user {
             return Err(format!("{id} was {user}'s and is {}'s", order.user));
         }
-        if self.completed.contains(&id) && order.state != OrderState::Completed && !self.refunded.contains(&id) {
+        let is_refunded = self.refunded.contains(&id) || self.called_off.contains(&order.showtime);
+        if self.completed.contains(&id) && order.state != OrderState::Completed && !is_refunded {
             return Err(format!("{id} was completed and is {} without a refund", order.state));
         }
         let known: BTreeSet<PaymentId> = order.payments.iter().map(|payment| payment.payment).collect();
@@ -203,6 +206,9 @@ impl Checker for Durability {
             match &**command {
                 command if told.reply.result.is_ok() && taken_back(command).is_some() => {
                     self.refunded.extend(taken_back(command).map(|(order, _)| order));
+                }
+                ShardCommand::CancelShowtime(ask) if told.reply.result.is_ok() => {
+                    self.called_off.insert(ask.showtime);
                 }
                 // A late attempt, done again because the first was forgotten. It undoes what happened in between.
                 ShardCommand::UnblockSeats(ask) if told.is_anew => {

@@ -82,7 +82,7 @@ impl Provider {
     fn note_call(&mut self, by: &str, request: RequestId, ask: &Ask) {
         if by == PROVIDER {
             self.notices.insert(request);
-        } else if by.starts_with("buyer-")
+        } else if (by.starts_with("buyer-") || by.starts_with("registrar"))
             && let Ask::Shard(command) = ask
             && let ShardCommand::RecordPayment(ask) = &**command
         {

@@ -9,8 +9,8 @@ const UNTIL = "x-keep-until"; // the header that says when a copy is removed
 const LIST = "/tickets";
 const LIST_KEPT = 400 * 24 * 3600; // seconds
 
-/** Stores a page as the server has it now, with the notice that it is a copy. @param {string} path @param {number} seconds */
-async function keep(path, seconds) {
+/** Stores a page as the server has it now, with the notice that it is a copy. @param {string} path */
+async function keep(path) {
   const answer = await fetch(path, { headers: { accept: "text/html" } });
   if (!answer.ok || answer.redirected) return false;
   const copy = new DOMParser().parseFromString(await answer.text(), "text/html");
@@ -18,6 +18,7 @@ async function keep(path, seconds) {
   // A place in a queue is long past when the copy is shown.
   copy.querySelector("[data-turns]")?.remove();
   const html = `<!doctype html>${copy.documentElement.outerHTML}`;
+  const seconds = path === LIST ? LIST_KEPT : Number(copy.querySelector("[data-keep]")?.getAttribute("data-keep"));
   const headers = new Headers(answer.headers);
   for (const name of ["content-length", "content-encoding", "vary"]) headers.delete(name);
   headers.set(UNTIL, String(Date.now() + seconds * 1000));
@@ -46,11 +47,16 @@ async function keepThisPage() {
   // Browsers have neither on a page without https, and some in a private window.
   if (isCopy || !seconds || !("serviceWorker" in navigator && "caches" in window)) return;
   await navigator.serviceWorker.register("/sw.js");
-  if (!(await keep(location.pathname, seconds))) return;
-  if (location.pathname !== LIST) await keep(LIST, LIST_KEPT);
+  if (!(await keep(location.pathname))) return;
+  if (location.pathname !== LIST) await keep(LIST);
   await navigator.serviceWorker.ready;
   for (const note of all("[data-kept]")) note.hidden = false;
   await tidy();
+  // The copies of tickets that this list knows to have changed.
+  for (const link of all("a[data-changed]")) {
+    const path = link.getAttribute("href") ?? "";
+    if (await caches.has(PREFIX + path)) await keep(path);
+  }
 }
 
 /** Offers the phone's own way to send a link, or else to copy it. @param {HTMLElement} button */

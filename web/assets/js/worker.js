@@ -42,10 +42,13 @@ async function page(request, path) {
     // A browser that has lost its cookies is told that there is no such order, and still has the tickets.
     return copy && (answer.status >= 500 || answer.status === 429 || answer.status === 404) ? copy : answer;
   });
-  if (!copy) return fresh.catch(async () => (await copyOf("/tickets")) ?? Response.error());
+  const other = copy ?? (await copyOf("/tickets"));
+  if (!other) return fresh;
+  // Only the home page gives way to the list: an order without a copy may be one that is being paid.
+  if (!copy && path !== "/") return fresh.catch(() => other);
   /** @type {Promise<Response>} */
-  const late = new Promise((resolve) => setTimeout(() => resolve(copy), PATIENCE));
-  return Promise.race([fresh.catch(() => copy), late]);
+  const late = new Promise((resolve) => setTimeout(() => resolve(other), copy ? PATIENCE : 2 * PATIENCE));
+  return Promise.race([fresh.catch(() => other), late]);
 }
 
 addEventListener("notificationclick", (any) => {

@@ -67,6 +67,10 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     with(samples, "tickets-none", "replaced").ticket.wrong_code = Some((code.to_owned(), true));
     let sample = like(samples, "order-canceled-called-off", "called-off");
     sample.view = View::Canceled(show());
+    with(samples, "checkout", "moved").about.changes.extend([moved(id)]);
+    let sample = like(samples, "checkout-moved", "just-now");
+    sample.frame.notice = Some(vestibule_web::views::Notice::HoldChanged);
+    sample.details.about.is_just_moved = true;
     of_organisers(samples, id);
 }
 
@@ -86,14 +90,24 @@ fn of_organisers(samples: &mut Vec<Sample>, id: &str) {
         let by_hand = under_way == 1;
         View::ChangeShow(ChangeShow {
             show: show(),
-            forms: forms(&[("starts", "2027-03-13T19:30"), ("price-0", "95.00"), ("price-1", "28.00")], wrong, done),
+            sale_ends_at: Some(moment(SATURDAY)),
+            forms: forms(
+                &[
+                    ("reason", "The singer is ill"),
+                    ("starts", "2027-03-13T19:30"),
+                    ("price-0", "95.00"),
+                    ("price-1", "28.00"),
+                ],
+                wrong,
+                done,
+            ),
             categories: vec!["Stalls".to_owned(), "Balcony".to_owned()],
             currency: "EUR".to_owned(),
             repayment: Repayment { waiting, under_way, failed, refunded, returned, outstanding, failures, by_hand },
         })
     };
     let selling = [63, 0, 0, 0];
-    for done in ["move", "prices"] {
+    for done in ["move", "prices", "asked"] {
         like(samples, "event-bare", &format!("house-change-{done}")).view = change(selling, &[], Some(done));
     }
     for why in ["time", "same", "passed", "taken"] {

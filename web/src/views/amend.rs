@@ -31,6 +31,8 @@ pub struct ChangeShow {
     pub currency: String,
     /// What its buyers have paid and got back.
     pub repayment: Repayment,
+    /// When its sale ends, if that is still to come.
+    pub sale_ends_at: Option<super::Moment>,
 }
 
 /// How far the buyers of a showtime have got their money back.

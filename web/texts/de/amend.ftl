@@ -23,7 +23,14 @@ amend-cancel-text = { $count ->
 amend-cancel-final = Das lässt sich nicht rückgängig machen.
 amend-reason = Grund der Absage
 amend-reason-hint = Er steht auf den Karten und auf der Seite der Veranstaltung.
-amend-cancel-button = { $when } absagen und alles erstatten
+amend-cancel-button = { $when } absagen …
+amend-sure = Vorstellung am { $when } absagen?
+amend-sure-tell = Es wird keine E-Mail verschickt, bitte informieren Sie Ihre Gäste selbst. Laden Sie vorher die Gästeliste mit den Adressen herunter: Danach ist sie leer.
+amend-sure-guests = Gästeliste öffnen
+amend-sure-yes = Ja, absagen und alles erstatten
+amend-sure-no = Nein, Termin behalten
+amend-move-end = Der Verkauf endet am { $when }; das verschiebt sich mit.
+org-part-refunds = Erstattungen
 repay-head = Dieser Termin ist abgesagt
 repay-all = { $count ->
     [0] Es gab nichts zu erstatten

@@ -72,8 +72,10 @@ canceled-head = Die Vorstellung am { $day } fällt aus
 canceled-money = Wenn Sie Karten gekauft haben, bekommen Sie Ihr Geld zurück. Sie müssen nichts tun.
 change-reason = Grund: { $reason }
 moved-head = Diese Vorstellung ist verlegt auf { $when }
-moved-from = Geplant war { $when }. Die Karten gelten für den neuen Termin.
+moved-from = Geplant war { $when }. Die Karten gelten für den neuen Termin. Wenn Sie Karten haben und nicht kommen können, bitten Sie den Veranstalter um Erstattung.
 moved-short = Verlegt vom { $when }.
+moved-just-now = Diese Vorstellung wurde gerade auf { $when } verlegt.
+moved-just-now-next = Es wurde nichts abgebucht. Wenn Ihnen der neue Termin passt, bestellen Sie bitte noch einmal.
 
 ## Sparten
 

@@ -158,7 +158,7 @@ still-end = Wieder einschalten
 
 ## Wo man steht, auf allen anderen Seiten
 
-turn-all = Ihre Wartenummern
+turn-all = Ihre Plätze in der Warteschlange
 turn-before = Sie sind in der Warteschlange. Der Verkauf hat noch nicht begonnen.
 turn-waiting = { $ahead ->
     [0] Wartenummer <b class="num">{ $place }</b>: Gleich sind Sie an der Reihe.

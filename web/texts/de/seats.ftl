@@ -121,6 +121,8 @@ seats-add = Markierte Plätze hinzufügen
 ## Der Warenkorb
 
 basket = Ihr Warenkorb
+in-basket = In Ihrem Warenkorb liegen Karten für { $total }.
+in-basket-see = Ansehen und bezahlen
 basket-count = { $count ->
     [0] Keine Karten
     [one] { $count } Karte
@@ -135,8 +137,8 @@ more-time = Mehr Zeit
 more-time-ask = Brauchen Sie mehr Zeit?
 more-time-left = Ihre Plätze bleiben noch { $time } reserviert.
 more-time-yes = Um { $span } verlängern
-more-time-inside = Ihre Zeit zum Aussuchen endet in { $time }.
-more-time-take = Noch { $span } auswählen
+more-time-inside = Ihre Zeit zum Auswählen endet in { $time }.
+more-time-take = Um { $span } verlängern
 more-time-no = Nein, ich bin gleich fertig
 session-left = Zeit zum Auswählen
 keep-chosen = Markierte Plätze reservieren

@@ -23,7 +23,14 @@ amend-cancel-text = { $count ->
 amend-cancel-final = You cannot undo this.
 amend-reason = Reason for cancelling
 amend-reason-hint = Buyers will read this on their tickets and on the show’s page.
-amend-cancel-button = Cancel { $when } and refund everyone
+amend-cancel-button = Cancel { $when }…
+amend-sure = Cancel the show on { $when }?
+amend-sure-tell = No email is sent, so you need to tell your buyers yourself. Download the guest list with their addresses first: it is empty afterwards.
+amend-sure-guests = Open the guest list
+amend-sure-yes = Yes, cancel and refund everyone
+amend-sure-no = No, keep the date
+amend-move-end = The sale ends on { $when }; that moves with the show.
+org-part-refunds = Refunds
 repay-head = This date is cancelled
 repay-all = { $count ->
     [0] There was nothing to refund

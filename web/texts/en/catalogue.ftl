@@ -71,8 +71,10 @@ canceled-head = The show on { $day } is cancelled
 canceled-money = If you bought tickets, you get your money back. You do not need to do anything.
 change-reason = Reason: { $reason }
 moved-head = This show has moved to { $when }
-moved-from = It was planned for { $when }. Tickets stay valid for the new date.
+moved-from = It was planned for { $when }. Tickets stay valid for the new date. If you have tickets and can’t come, ask the seller for a refund.
 moved-short = Moved from { $when }.
+moved-just-now = This show has just been moved to { $when }.
+moved-just-now-next = You haven’t been charged. If the new date suits you, order again.
 
 ## Types
 

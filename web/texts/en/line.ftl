@@ -68,7 +68,7 @@ line-slow = { $room ->
     [one] The queue is moving slowly, because only one person can choose seats at a time.
    *[other] The queue is moving slowly, because only { $room } people can choose seats at a time.
 }
-line-still = The queue is <strong>standing still</strong> at the moment.
+line-still = The queue <strong>isn’t moving</strong> at the moment.
 line-still-why = It moves on as soon as someone finishes choosing seats.
 line-still-eta = Your wait could be { $wait }.
 line-stands = The queue is standing still, because all seats are taken at the moment. Any that become available go to the front of the queue.

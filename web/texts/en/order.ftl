@@ -51,7 +51,7 @@ tickets-code-replaced = This link has been replaced. Ask the buyer or the box of
 
 ## Tickets on any device
 
-order-void = The tickets of order { $number } are no longer valid.
+order-void = The tickets in order { $number } are no longer valid.
 pass-wheelchair = Wheelchair space
 pass-companion = Companion seat
 gift-on = Show as a gift, without name or price

@@ -121,6 +121,8 @@ seats-add = Add the ticked seats
 ## The basket
 
 basket = Your basket
+in-basket = You have tickets for { $total } in your basket.
+in-basket-see = Check them and pay
 basket-count = { $count ->
     [0] No tickets
     [one] { $count } ticket

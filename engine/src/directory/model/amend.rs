@@ -24,13 +24,23 @@ impl Model {
         if !others.is_empty() {
             return Err(Refusal::VenueTaken);
         }
-        if before.state != ShowtimeState::Active {
+        if before.state != ShowtimeState::Active && self.successors.iter().all(|(old, _)| *old != ask.showtime) {
             return Err(Refusal::InUse);
         }
         if before.starts_at != ask.starts_at {
             self.showtimes[at].starts_at = ask.starts_at;
             self.showtimes[at].version += 1;
-            self.moves.push((ask.showtime, Move { from: before.starts_at, at: self.now, reason: ask.reason.clone() }));
+            let start = before.starts_at;
+            let mut moved = Move { from: start, at: self.now, reason: ask.reason.clone(), before: start };
+            if let Some((_, last)) = self.moves.iter().rfind(|(of, _)| *of == ask.showtime) {
+                if last.from != ask.starts_at {
+                    moved.from = last.from;
+                }
+                if ask.reason.is_empty() {
+                    moved.reason.clone_from(&last.reason);
+                }
+            }
+            self.moves.push((ask.showtime, moved));
             self.tell(Event::ShowtimeMoved { showtime: ask.showtime, event: before.event });
         }
         Ok(Outcome::ShowtimeStored { showtime: Box::new(self.showtimes[at].clone()) })

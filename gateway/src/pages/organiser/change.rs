@@ -6,24 +6,36 @@ use super::planner::prices::{amount_of, write_amount};
 use crate::desk::{Done, NewStart};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
+use crate::mirror::Showtime;
 use crate::pages::form::Form;
-use crate::pages::values::{money, order_number, show};
+use crate::pages::values::{moment, money, order_number, show};
 use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use serde_json::Value;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_engine::{Money, ShowtimeId};
+use vestibule_engine::{Money, QueueState, ShowtimeId};
 use vestibule_web::views::{ChangeShow, Repayment};
 use vestibule_web::{View, minor_digits};
 
 /// How often the page reloads while refunds are under way.
 const LOOK_SECS: u32 = 5;
 
+/// What a page says was done while it asks whether to cancel.
+const ASKED: &str = "asked";
+
 fn path_of(id: ShowtimeId) -> String {
     format!("/organiser/showtimes/{id}/change")
+}
+
+/// Where the pages that steer a sale lead once it is called off: nothing on them makes sense any more.
+pub(super) async fn instead(showtime: &Arc<Showtime>) -> Option<String> {
+    // Without a status, what is known has to do.
+    let _ = showtime.status().await;
+    showtime.particulars().cancellation.is_some().then(|| path_of(showtime.id()))
 }
 
 /// `GET /organiser/showtimes/{id}/change`
@@ -33,7 +45,7 @@ pub(crate) async fn show_page(
     visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
-    draw(id, caller, visit, query.text("done"), None, None).await
+    draw(id, caller, visit, query.text("done").filter(|done| *done != ASKED), None, None).await
 }
 
 /// `POST /organiser/showtimes/{id}/change/move`
@@ -85,7 +97,7 @@ pub(crate) async fn reprice(
     go_on(id, caller, visit, &form, "prices", changed).await
 }
 
-/// `POST /organiser/showtimes/{id}/change/cancel`
+/// `POST /organiser/showtimes/{id}/change/cancel`: without `sure` it only asks a last time.
 pub(crate) async fn cancel(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
@@ -93,10 +105,14 @@ pub(crate) async fn cancel(
     form: Form,
 ) -> Result<Response, Problem> {
     let (desk, reason) = (visit.desk.clone(), form.text("reason"));
+    if reason.is_empty() {
+        return refuse(id, caller, visit, &form, "reason", "needed").await;
+    }
+    if !form.has("sure") {
+        return draw(id, caller, visit, Some(ASKED), Some(Refused { form: &form, wrong: Wrongs::new() }), None).await;
+    }
     match patiently(|| desk.cancel_showtime(caller, id, &form.key, reason)).await {
-        Err(problem) if field_of(&problem) == "reason" => {
-            refuse(id, caller, visit, &form, "reason", if reason.is_empty() { "needed" } else { "text" }).await
-        }
+        Err(problem) if field_of(&problem) == "reason" => refuse(id, caller, visit, &form, "reason", "text").await,
         canceled => go_on(id, caller, visit, &form, "cancel", canceled).await,
     }
 }
@@ -153,13 +169,16 @@ async fn draw(
     saved.insert("starts".to_owned(), Clock::of(bill.zone(showtime.info.venue)).write(showtime.starts_at()));
     let status = match (&problem, &refused) {
         (Some(problem), _) => problem.status(),
-        (None, Some(_)) => StatusCode::UNPROCESSABLE_ENTITY,
-        (None, None) => StatusCode::OK,
+        (None, Some(refused)) if !refused.wrong.is_empty() => StatusCode::UNPROCESSABLE_ENTITY,
+        (None, _) => StatusCode::OK,
     };
     let by_hand = !desk.payments.can_refund();
     let is_moving = particulars.cancellation.is_some() && back.waiting + back.under_way > 0 && !by_hand;
     let failures = back.failures.iter().map(|&(order, due)| (order.to_string(), order_number(order), money(due)));
+    let sale = patiently(|| showtime.status_now()).await?.view;
+    let ends_at = sale.sale.closes_at.filter(|_| sale.state != QueueState::Closed);
     let view = ChangeShow {
+        sale_ends_at: ends_at.map(|at| moment(at, bill.zone(showtime.info.venue))),
         show: show(&showtime, Some(&bill)),
         forms: forms(saved, refused, done),
         categories: showtime.layout.map.categories.iter().map(|category| category.name.clone()).collect(),

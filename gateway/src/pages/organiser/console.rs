@@ -87,6 +87,9 @@ async fn draw(
     let desk = visit.desk.clone();
     visit.path = path_of(id);
     let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
+    if let Some(path) = super::change::instead(&showtime).await {
+        return visit.go_on(&path, None, None);
+    }
     let bill = bill_of(&desk, &showtime).await;
     // Read from the leader: organisers who control a sale need current figures.
     let status = patiently(|| showtime.status_now()).await?;
@@ -116,7 +119,6 @@ async fn draw(
         undo,
         is_new,
     });
-    visit.tell_change(&showtime, bill.as_deref());
     visit.details.pace = typed("rate").zip(typed("inside")).map(|(rate, inside)| [rate, inside]);
     // If this fails, only the areas are missing.
     visit.details.areas =

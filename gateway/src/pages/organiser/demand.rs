@@ -30,6 +30,7 @@ pub(crate) async fn show_one(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: 
     dates.sort_by_key(|(at, _)| at.0.abs_diff(found.showtime.starts_at().0));
     visit.details.office.dates = dates.iter().take(COMPARED_MAX).map(|(_, id)| id.to_string()).collect();
     visit.details.office.figures = Some(figures(&found).await);
+    visit.tell_change(&found.showtime, Some(&found.bill));
     page(visit, found.showtime.info.organisation).await
 }
 
@@ -49,12 +50,13 @@ pub(crate) async fn compare(caller: Caller, mut visit: Visit, RawQuery(query): R
     let is_cut = ids.len() > COMPARED_MAX;
     ids.truncate(COMPARED_MAX);
     let found = stream::iter(ids.clone()).map(async |id| match desk.see_demand(caller, id).await {
-        Ok(found) => Ok(figures(&found).await),
+        Ok(found) => Ok((figures(&found).await, found)),
         Err(fault) => Err(fault.is_accident()),
     });
     let found: Vec<_> = found.buffered(AT_ONCE).collect().await;
     let is_incomplete = found.iter().any(|found| matches!(found, Err(true)));
-    let mut shows: Vec<ShowFigures> = found.into_iter().flatten().collect();
+    let (mut shows, found): (Vec<ShowFigures>, Vec<_>) = found.into_iter().flatten().unzip();
+    found.iter().for_each(|found| visit.tell_change(&found.showtime, Some(&found.bill)));
     shows.sort_by_key(|figures| figures.show.starts_at.millis);
     choices.sort_by_key(|(_, choice)| choice.starts_at.millis);
     let choices = choices.into_iter().map(|(id, choice)| ShowChoice { is_chosen: ids.contains(&id), ..choice });

@@ -24,7 +24,9 @@ pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit
     let (movements, report) =
         futures::try_join!(patiently(|| desk.see_movements(caller, id)), patiently(|| desk.see_report(caller, id)))?;
     let showtime = movements.showtime.clone();
-    let show = show(&showtime, desk.on_the_bill(showtime.info.event).await.ok().as_deref());
+    let bill = desk.on_the_bill(showtime.info.event).await.ok();
+    let show = show(&showtime, bill.as_deref());
+    visit.tell_change(&showtime, bill.as_deref());
     visit.details.books = Some(desk.file_work.run(move || books(&movements)).await?);
     let view = SalesReport {
         // The books take their place.
@@ -70,6 +72,9 @@ pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visi
     let desk = visit.desk.clone();
     let (guests, states) =
         futures::try_join!(patiently(|| desk.see_guests(caller, id)), patiently(|| desk.see_states(caller, id)))?;
+    if let Some(path) = super::change::instead(&guests.showtime).await {
+        return visit.go_on(&path, None, None);
+    }
     let (now, heading) = (desk.clock.now(), desk.house_name(guests.showtime.info.organisation).await);
     // Drawing the plan and sorting the list take long, and would hold up other requests.
     let (_, blocks) = patiently(|| desk.see_blocks(caller, id)).await?;

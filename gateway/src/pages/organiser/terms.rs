@@ -289,6 +289,9 @@ async fn draw(
     visit.path = format!("/organiser/showtimes/{id}/sale");
     let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
     let status = patiently(|| showtime.status_now()).await?;
+    if let Some(path) = super::change::instead(&showtime).await {
+        return visit.go_on(&path, None, None);
+    }
     let bill = bill_of(&desk, &showtime).await;
     let zone = bill.as_deref().and_then(|bill| bill.zone(showtime.info.venue));
     let clock = Clock::of(zone);

@@ -30,6 +30,8 @@ pub struct About {
     pub pictures: BTreeMap<String, Picture>,
     /// By the ids of showtimes that were called off or moved.
     pub changes: BTreeMap<String, Change>,
+    /// Whether the show of a checkout was moved after its page was opened.
+    pub is_just_moved: bool,
     /// The ids of events of which nothing can be bought because all is sold.
     pub sold_out: Vec<String>,
     /// The ids of events whose next dates are all called off.
