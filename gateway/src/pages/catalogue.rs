@@ -62,7 +62,7 @@ pub(super) async fn home(mut visit: Visit, query: Query) -> Result<Response, Pro
         cards.push(card);
     }
     bills.iter().for_each(|bill| visit.tell_picture(bill));
-    if filters == Filters::default() && next.is_none() && query.text("cursor").is_none() {
+    if next.is_none() && query.text("cursor").is_none() {
         visit.tell_common_seller(&bills);
     }
     let [cities, categories] = desk.facets();

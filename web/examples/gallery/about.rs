@@ -55,7 +55,8 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     details.ticket.doors_at = Some(moment(SATURDAY - 45 * 60_000));
     with(samples, "order-tickets-linked", "renewed").ticket.renewed = true;
     let ticket = &mut with(samples, "order-tickets-linked", "gift").ticket;
-    (ticket.gift, ticket.by_link) = (true, true);
+    ticket.gift = true;
+    with(samples, "order-tickets-linked", "by-link").ticket.by_link = true;
     with(samples, "order-tickets-linked", "moved").about.changes.extend([moved(id)]);
     with(samples, "order-refunding", "called-off").about.changes.extend([canceled(id)]);
     with(samples, "order-canceled", "called-off").about.changes.extend([canceled(id)]);

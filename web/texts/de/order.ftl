@@ -70,4 +70,4 @@ link-renew = Link ersetzen
 link-renewed = Das ist Ihr neuer Link. Der alte funktioniert nicht mehr.
 offline-kept = Auf diesem Gerät gespeichert: Diese Seite öffnet sich auch ohne Empfang.
 offline-head = Das ist die Kopie auf Ihrem Gerät.
-offline-text = Wir können gerade nicht prüfen, ob sich etwas geändert hat. Sie können Ihre Karten so vorzeigen.
+offline-text = Wir können gerade nicht prüfen, ob sich etwas geändert hat.

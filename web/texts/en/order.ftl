@@ -70,4 +70,4 @@ link-renew = Replace the link
 link-renewed = This is your new link. The old one no longer works.
 offline-kept = Saved on this device: this page opens without a signal.
 offline-head = This is the copy saved on your device.
-offline-text = We cannot check for changes right now. You can show your tickets as they are.
+offline-text = We cannot check for changes right now.

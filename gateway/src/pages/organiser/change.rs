@@ -1,12 +1,12 @@
 //! Moves a showtime, changes its prices, or calls it off. Once it is called off, the page shows how far the refunds are.
 
+use super::called_off::path_of;
 use super::edited::{Refused, Wrongs, edited, forms};
 use super::planner::clock::Clock;
 use super::planner::prices::{amount_of, write_amount};
 use crate::desk::{Done, NewStart};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
-use crate::mirror::Showtime;
 use crate::pages::form::Form;
 use crate::pages::values::{moment, money, order_number, show};
 use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
@@ -15,7 +15,6 @@ use axum::response::Response;
 use http::StatusCode;
 use serde_json::Value;
 use std::collections::BTreeMap;
-use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_engine::{Money, QueueState, ShowtimeId};
 use vestibule_web::views::{ChangeShow, Repayment};
@@ -26,17 +25,6 @@ const LOOK_SECS: u32 = 5;
 
 /// What a page says was done while it asks whether to cancel.
 const ASKED: &str = "asked";
-
-fn path_of(id: ShowtimeId) -> String {
-    format!("/organiser/showtimes/{id}/change")
-}
-
-/// Where the pages that steer a sale lead once it is called off: nothing on them makes sense any more.
-pub(super) async fn instead(showtime: &Arc<Showtime>) -> Option<String> {
-    // Without a status, what is known has to do.
-    let _ = showtime.status().await;
-    showtime.particulars().cancellation.is_some().then(|| path_of(showtime.id()))
-}
 
 /// `GET /organiser/showtimes/{id}/change`
 pub(crate) async fn show_page(

@@ -87,7 +87,7 @@ async fn draw(
     let desk = visit.desk.clone();
     visit.path = path_of(id);
     let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
-    if let Some(path) = super::change::instead(&showtime).await {
+    if let Some(path) = super::called_off::instead(&showtime).await {
         return visit.go_on(&path, None, None);
     }
     let bill = bill_of(&desk, &showtime).await;

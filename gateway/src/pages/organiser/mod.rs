@@ -5,9 +5,10 @@
 //! of them, with the `question` before a refund. `report`: sales and guests. `seats`: blocked seats. `terms`: the
 //! settings of a sale that can be changed later. `seen`: tells of changes that somebody else has made meanwhile.
 //! `change`: moves, reprices or cancels a showtime, and `about`: what buyers read of it; both send only what was `edited`.
-//! `demand`: how far buyers got and how fast shows sold.
+//! `called_off`: where pages lead after a cancellation. `demand`: how far buyers got and how fast shows sold.
 
 pub(super) mod about;
+mod called_off;
 pub(super) mod change;
 pub(super) mod console;
 mod course;

@@ -72,7 +72,7 @@ pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visi
     let desk = visit.desk.clone();
     let (guests, states) =
         futures::try_join!(patiently(|| desk.see_guests(caller, id)), patiently(|| desk.see_states(caller, id)))?;
-    if let Some(path) = super::change::instead(&guests.showtime).await {
+    if let Some(path) = super::called_off::instead(&guests.showtime).await {
         return visit.go_on(&path, None, None);
     }
     let (now, heading) = (desk.clock.now(), desk.house_name(guests.showtime.info.organisation).await);

@@ -282,7 +282,7 @@ async fn draw(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: Extras) 
     let desk = visit.desk.clone();
     visit.path = path_of(id);
     let (showtime, blocks) = patiently(|| desk.see_blocks(caller, id)).await?;
-    if let Some(path) = super::change::instead(&showtime).await {
+    if let Some(path) = super::called_off::instead(&showtime).await {
         return visit.go_on(&path, None, None);
     }
     let bill = bill_of(&desk, &showtime).await;

@@ -289,7 +289,7 @@ async fn draw(
     visit.path = format!("/organiser/showtimes/{id}/sale");
     let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
     let status = patiently(|| showtime.status_now()).await?;
-    if let Some(path) = super::change::instead(&showtime).await {
+    if let Some(path) = super::called_off::instead(&showtime).await {
         return visit.go_on(&path, None, None);
     }
     let bill = bill_of(&desk, &showtime).await;
