@@ -154,7 +154,7 @@ async fn the_wait_counts_the_room_from_the_start_and_then_follows_what_happens()
 
     // Then nobody does.
     world.pass(Duration::from_secs(180)).await;
-    assert!(last.open(&path).await.says("The queue is <strong>standing still</strong>"), "{}", last.page.html);
+    assert!(last.open(&path).await.says("The queue <strong>isn’t moving</strong>"), "{}", last.page.html);
     assert!(minutes(&last).0 > to);
 }
 
