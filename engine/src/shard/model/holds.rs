@@ -527,7 +527,7 @@ impl Model {
         if let Some(entry) = self.take_offer(id) {
             self.tell_of(hold.showtime, Event::WaitlistLeft { entry: entry.id, user: entry.user });
         }
-        self.end_admissions(hold.showtime);
+        self.end_admission(hold.showtime, hold.ticket);
     }
 
     /// Ends a hold without an order whose time is over.
@@ -538,7 +538,7 @@ impl Model {
         if let Some(entry) = self.take_offer(id) {
             self.tell_of(hold.showtime, Event::WaitlistExpired { entry: entry.id, user: entry.user });
         }
-        self.end_admissions(hold.showtime);
+        self.end_admission(hold.showtime, hold.ticket);
     }
 
     /// Reports which seats fell under their blocks again, block by block in order of their first seats.

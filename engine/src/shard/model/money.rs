@@ -259,7 +259,7 @@ impl Model {
         self.tell_of(showtime, Event::OrderExpired { order: id, user, places: places.clone(), total });
         self.tell_of(showtime, Event::HoldExpired { hold, places: places.clone() });
         self.blocked_again(showtime, &places);
-        self.end_admissions(showtime);
+        self.end_admission(showtime, self.orders[index].ticket);
     }
 
     pub(super) fn cancel(&mut self, ask: &CancelOrder) -> Result<Outcome, Refusal> {
@@ -281,7 +281,7 @@ impl Model {
         self.tell_of(showtime, Event::OrderCanceled { order: ask.order, user, places: places.clone(), total });
         self.tell_of(showtime, Event::HoldReleased { hold, places: places.clone() });
         self.blocked_again(showtime, &places);
-        self.end_admissions(showtime);
+        self.end_admission(showtime, order.ticket);
         Ok(Outcome::Ordered { order: Box::new(order) })
     }
 
@@ -411,18 +411,17 @@ impl Model {
         if before.state == OrderState::PendingPayment {
             self.drop_order_hold(id);
         }
-        self.end_admissions(showtime);
+        self.end_admission(showtime, before.ticket);
     }
 
-    /// Ends the admission of every ticket that shops, has bought, and holds nothing more.
-    pub(super) fn end_admissions(&mut self, id: ShowtimeId) {
-        for number in (1..=self.shows[&id].tickets.len() as u64).map(TicketNumber) {
-            let holds = self.holds.values().any(|hold| (hold.showtime, hold.ticket) == (id, Some(number)));
-            let ticket = &mut self.show_mut(id).tickets[number.0 as usize - 1];
-            if matches!(ticket.at, At::Shopping(_)) && ticket.has_bought && !holds {
-                ticket.put(At::Done);
-                self.tell_of(id, Event::AdmissionDone { ticket: number });
-            }
+    /// Ends the admission of the ticket of a hold or an order that is over, if it shops, has bought, and holds nothing more.
+    pub(super) fn end_admission(&mut self, id: ShowtimeId, ticket: Option<TicketNumber>) {
+        let Some(number) = ticket else { return };
+        let holds = self.holds.values().any(|hold| (hold.showtime, hold.ticket) == (id, ticket));
+        let ticket = &mut self.show_mut(id).tickets[number.0 as usize - 1];
+        if matches!(ticket.at, At::Shopping(_)) && ticket.has_bought && !holds {
+            ticket.put(At::Done);
+            self.tell_of(id, Event::AdmissionDone { ticket: number });
         }
     }
 
