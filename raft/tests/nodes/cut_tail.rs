@@ -1,7 +1,7 @@
 //! The last frame of a log is incomplete: it was either being written when the node died, or is damaged. It is cut off,
 //! and the node takes part in no election until it is settled what the frame may have held.
 
-use crate::support::{World, copy, create, eventually};
+use crate::support::{World, create, eventually};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use vestibule_engine::GroupId;
@@ -25,17 +25,8 @@ fn cut(directory: &Path) {
 
 /// Stops nodes as a power failure does, and damages the last frame of each.
 async fn cut_off(world: &mut World, nodes: &[u64]) {
-    let aside = |world: &World, id: u64| world.root.path().join(format!("cut{id}"));
-    for id in nodes {
-        copy(&world.directory_of(*id), &aside(world, *id));
-    }
-    for id in nodes {
-        // Without stepping down, so that nobody learns of anything that is not in the copy.
-        world.nodes.remove(id).expect("it runs").node.fall_silent().await;
-        std::fs::remove_dir_all(world.directory_of(*id)).expect("it can be removed");
-        std::fs::rename(aside(world, *id), world.directory_of(*id)).expect("it can be put there");
-        cut(&world.directory_of(*id));
-    }
+    world.cut_power(nodes).await;
+    nodes.iter().for_each(|id| cut(&world.directory_of(*id)));
 }
 
 fn next(world: &World, id: u64) -> Option<u64> {

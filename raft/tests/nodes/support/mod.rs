@@ -2,7 +2,7 @@
 
 mod slow_disk;
 
-use slow_disk::{Delay, Room, SlowDisk};
+use slow_disk::{Delay, IsDead, Room, SlowDisk};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -29,6 +29,7 @@ pub(crate) const GROUPS: u32 = 4;
 /// A running node, and its locked data directory.
 pub(crate) struct Running {
     pub(crate) node: Node,
+    is_disk_dead: IsDead,
     _data: DataDir,
 }
 
@@ -172,6 +173,15 @@ impl World {
         self.nodes.remove(&id).expect("it runs").node.shutdown().await.expect("it stops cleanly");
     }
 
+    /// Stops nodes as a power failure does: their logs have all that they have confirmed, and are not closed.
+    pub(crate) async fn cut_power(&mut self, ids: &[u64]) {
+        ids.iter().for_each(|id| self.nodes[id].is_disk_dead.store(true, Ordering::SeqCst));
+        for id in ids {
+            // It may well fail, without a disk. It is called to free the node's port and files.
+            let _ = self.nodes.remove(id).expect("it runs").node.shutdown().await;
+        }
+    }
+
     pub(crate) async fn stop_all(mut self) {
         for (_, running) in std::mem::take(&mut self.nodes) {
             running.node.shutdown().await.expect("it stops cleanly");
@@ -225,18 +235,19 @@ pub(crate) async fn start(
     config.snapshot_entries = 50;
     config.showtime_patience = Duration::from_millis(500);
     tune(&mut config);
+    let is_disk_dead = IsDead::default();
     let seams = NodeSeams {
         clock,
         connector: Arc::new(TcpConnector),
         spawner: Arc::new(ThreadSpawner),
-        disk: Arc::new(SlowDisk { disk: data.wal_disk().expect("a disk"), room, delay }),
+        disk: Arc::new(SlowDisk { disk: data.wal_disk().expect("a disk"), room, delay, is_dead: is_disk_dead.clone() }),
         store: data.checkpoint_store().expect("sled opens"),
         owner: data.owner(),
     };
     let incoming = TcpListenerStream::new(listener);
     let node = Node::start_measured(Arc::new(memory), version, config, seams, incoming).await;
     let node = node.expect("the node starts");
-    Running { node, _data: data }
+    Running { node, is_disk_dead, _data: data }
 }
 
 /// Copies a directory with its content.

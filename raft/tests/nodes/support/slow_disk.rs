@@ -1,10 +1,10 @@
-//! A disk whose syncs take as long, and which has as much free space, as a test wants.
+//! A disk whose syncs take as long, which has as much free space, and which writes for as long as a test wants.
 
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use std::io;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 use vestibule_raft::seams::{Disk, DiskFile};
 
@@ -14,15 +14,29 @@ pub(crate) type Delay = Arc<AtomicU64>;
 /// The most free space that it reports, in bytes.
 pub(crate) type Room = Arc<AtomicU64>;
 
+/// Once this is set, nothing more is written, and no sync is confirmed.
+pub(crate) type IsDead = Arc<AtomicBool>;
+
 pub(crate) struct SlowDisk {
     pub(crate) disk: Arc<dyn Disk>,
     pub(crate) room: Room,
     pub(crate) delay: Delay,
+    pub(crate) is_dead: IsDead,
 }
 
 struct SlowFile {
     file: Arc<dyn DiskFile>,
     delay: Delay,
+    is_dead: IsDead,
+}
+
+impl SlowFile {
+    fn unless_dead<'a>(
+        &'a self,
+        work: impl FnOnce() -> BoxFuture<'a, io::Result<()>>,
+    ) -> BoxFuture<'a, io::Result<()>> {
+        if self.is_dead.load(Ordering::SeqCst) { async { Err(io::Error::other("no power")) }.boxed() } else { work() }
+    }
 }
 
 /// Blocks the thread, as a slow disk does. It is one of the log's own.
@@ -39,7 +53,7 @@ where
 
 impl SlowDisk {
     fn wrap(&self, file: Arc<dyn DiskFile>) -> Arc<dyn DiskFile> {
-        Arc::new(SlowFile { file, delay: self.delay.clone() })
+        Arc::new(SlowFile { file, delay: self.delay.clone(), is_dead: self.is_dead.clone() })
     }
 }
 
@@ -85,7 +99,7 @@ impl DiskFile for SlowFile {
     }
 
     fn write_at<'a>(&'a self, offset: u64, bytes: &'a [u8]) -> BoxFuture<'a, io::Result<()>> {
-        self.file.write_at(offset, bytes)
+        self.unless_dead(|| self.file.write_at(offset, bytes))
     }
 
     fn read_at(&self, offset: u64, len: usize) -> BoxFuture<'_, io::Result<Vec<u8>>> {
@@ -93,6 +107,6 @@ impl DiskFile for SlowFile {
     }
 
     fn sync_data(&self) -> BoxFuture<'_, io::Result<()>> {
-        delayed(&self.delay, self.file.sync_data())
+        self.unless_dead(|| delayed(&self.delay, self.file.sync_data()))
     }
 }
