@@ -82,7 +82,7 @@ pub use envelope::*;
 pub use event::*;
 pub use ids::*;
 pub use look::{Look, Rest};
-pub use machine::{Growth, Loader, StateMachine};
+pub use machine::{Growth, Loader, ShareSeatMap, StateMachine};
 pub use money::*;
 pub use outcome::Outcome;
 pub use query::*;

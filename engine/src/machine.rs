@@ -1,8 +1,9 @@
 //! The interface of a state machine.
 
 use crate::{
-    CorruptRow, DirtyRows, Envelope, EventRecord, GroupId, Level, Look, Needs, Reply, Row, Sequence, Timestamp,
+    CorruptRow, DirtyRows, Envelope, EventRecord, GroupId, Level, Look, Needs, Reply, Row, SeatMap, Sequence, Timestamp,
 };
+use std::sync::Arc;
 
 /// A deterministic state machine: a value that changes only through [`apply`](StateMachine::apply).
 ///
@@ -94,11 +95,17 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
         None
     }
 
+    /// From now on, keeps the seat maps that `share` returns instead of its own.
+    fn share_seat_maps(&mut self, _share: ShareSeatMap) {}
+
     /// The level that a command needs.
     fn needs(_command: &Self::Command) -> Needs {
         Needs::level(1)
     }
 }
+
+/// Takes a seat map and the SHA-256 of its encoding, and returns an equal one that others may have too.
+pub type ShareSeatMap = fn([u8; 32], Arc<SeatMap>) -> Arc<SeatMap>;
 
 /// What a command adds to a state for good.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -90,6 +90,8 @@ pub struct Rules {
     pub keeps_order_notes: bool,
     /// While a line calls nobody because no seat is free for everybody, the seats of a channel are held without a ticket.
     pub codes_pass_full_lines: bool,
+    /// Gateways sign the cookies of guests with Ed25519. Without this rule they use RSA, since older ones accept no other.
+    pub signs_cookies_with_ed25519: bool,
 }
 
 impl Rules {
@@ -127,6 +129,7 @@ impl Rules {
             counts_choices: is_third,
             keeps_order_notes: is_third,
             codes_pass_full_lines: is_third,
+            signs_cookies_with_ed25519: is_third,
         }
     }
 }

@@ -7,8 +7,9 @@ use crate::Consistency;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_engine::{
-    Billing, Directory, DirectoryAnswer, DirectoryQuery, EventId, GroupId, Money, OrderId, OrganisationId, Particulars,
-    Picture, Profile, ProfileOf, Repayment, SalesView, Shard, ShardAnswer, ShardQuery, ShowtimeId, Timestamp,
+    Billing, Directory, DirectoryAnswer, DirectoryQuery, EventId, GroupId, Level, Money, OrderId, OrganisationId,
+    Particulars, Picture, Profile, ProfileOf, Repayment, SalesView, Shard, ShardAnswer, ShardQuery, ShowtimeId,
+    Timestamp,
 };
 
 impl ClusterCalls {
@@ -16,6 +17,13 @@ impl ClusterCalls {
     pub async fn billing(&self, id: ShowtimeId, consistency: Consistency) -> Result<Option<Box<Billing>>, CallError> {
         let answer = self.ask_newer::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Billing(id), consistency).await?;
         Ok(if let Some(DirectoryAnswer::Billing(billing)) = answer { billing } else { None })
+    }
+
+    /// The level of the directory, as far as any replica knows it. Every gateway in use supports it. `None` from a node
+    /// that is too old to tell.
+    pub async fn level(&self) -> Result<Option<Level>, CallError> {
+        let asked = self.ask_newer::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Level, Consistency::AppliedMin(0));
+        Ok(if let Some(DirectoryAnswer::Level(level)) = asked.await? { Some(level) } else { None })
     }
 
     /// Those of these profiles that are not empty.

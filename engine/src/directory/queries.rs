@@ -77,6 +77,7 @@ impl Directory {
                 original: self.originals.get(id).copied(),
                 successor: self.successors.get(id).copied(),
             },
+            DirectoryQuery::Level => DirectoryAnswer::Level(self.state.level()),
             DirectoryQuery::Billing(id) => DirectoryAnswer::Billing(self.billing(*id).map(Box::new)),
             DirectoryQuery::Profiles(wanted) => {
                 let found =

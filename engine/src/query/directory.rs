@@ -1,8 +1,8 @@
 //! The queries to the directory, and its answers.
 
 use crate::{
-    Billing, EventDetails, EventId, GroupId, Money, NodeNumber, NodeState, OrganisationId, PassKey, Profile, ProfileOf,
-    Role, Sale, SeatMap, Sequence, ShowtimeId, ShowtimeState, Timestamp, TokenKey, UserId, VenueId,
+    Billing, EventDetails, EventId, GroupId, Level, Money, NodeNumber, NodeState, OrganisationId, PassKey, Profile,
+    ProfileOf, Role, Sale, SeatMap, Sequence, ShowtimeId, ShowtimeState, Timestamp, TokenKey, UserId, VenueId,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -86,6 +86,8 @@ pub enum DirectoryQuery {
     Billing(ShowtimeId),
     /// Profiles, of the first 200 that are named: [`DirectoryAnswer::Profiles`].
     Profiles(Vec<ProfileOf>),
+    /// The level of the directory, which every gateway in use knows: [`DirectoryAnswer::Level`].
+    Level,
 }
 
 /// Which events are wanted. All conditions must hold. Texts are compared without case, accents and spaces around.
@@ -178,6 +180,8 @@ pub enum DirectoryAnswer {
     Billing(Option<Box<Billing>>),
     /// To [`DirectoryQuery::Profiles`], without those that are empty.
     Profiles(BTreeMap<ProfileOf, Profile>),
+    /// To [`DirectoryQuery::Level`].
+    Level(Level),
 }
 
 /// A part of the catalogue for a gateway that keeps a copy.

@@ -19,6 +19,7 @@ mod demand;
 mod due_refunds;
 mod facts;
 mod hold;
+mod layouts;
 mod line;
 mod lots;
 #[cfg(any(test, feature = "model"))]
@@ -47,13 +48,14 @@ use crate::table::Table;
 use crate::{
     DirtyRows, DueRefund, Envelope, EventRecord, GroupId, Growth, HoldId, Holder, Level, Loader, Look, Needs,
     OrderView, Outcome, Places, RaiseLevel, Refusal, Reply, Row, Sequence, ShardAnswer, ShardCommand, ShardQuery,
-    ShowtimeId, StateMachine, Timestamp, codec,
+    ShareSeatMap, ShowtimeId, StateMachine, Timestamp, codec,
 };
 use commands::begin_payment::PaymentUnderWay;
 pub(crate) use commands::create_showtime::{check_each_price, check_prices};
 pub(crate) use commands::keep_accessible::check_accessible_hours;
 use deadlines::{Deadlines, Due};
 use hold::Hold;
+use layouts::Layouts;
 use payment_history::OlderPayments;
 use showtime::Showtime;
 use showtimes::Showtimes;
@@ -65,6 +67,7 @@ use waitlist::Entry;
 pub struct Shard {
     state: GroupState,
     showtimes: Showtimes,
+    layouts: Layouts,
     /// Live holds by counter.
     holds: Table<Hold>,
     /// All orders by counter.
@@ -126,6 +129,7 @@ impl Shard {
         Self {
             state: GroupState::new(group, bounds),
             showtimes: Showtimes::default(),
+            layouts: Layouts::default(),
             holds: Table::default(),
             orders: Table::default(),
             older_payments: OlderPayments::default(),
@@ -181,8 +185,12 @@ impl Shard {
         let before = self.state.rules();
         let outcome = self.state.raise_level(ask)?;
         let (rules, now) = (self.state.rules(), self.state.now);
+        if rules.seats_by_place != before.seats_by_place {
+            self.layouts.follow(rules);
+        }
         if rules != before {
             for id in self.showtimes.keys().copied().collect::<Vec<_>>() {
+                let layout = self.layouts.get(&self.showtimes[&id].map_digest).layout.clone();
                 let showtime = self.showtime_mut(id);
                 showtime.line.follow(rules);
                 showtime.line.measure_by_rules(now);
@@ -190,7 +198,7 @@ impl Shard {
                     showtime.line.note_open_sale();
                 }
                 if rules.seats_by_place != before.seats_by_place {
-                    showtime.seats.lay_out(&showtime.seat_map, rules.seats_by_place);
+                    showtime.seats.lay_out(layout);
                     // Other seats count as side by side now, and some may fit an entry of the waitlist.
                     self.freed.insert(id);
                 }
@@ -292,6 +300,13 @@ impl StateMachine for Shard {
         self.run_due();
         self.state.forget_events();
         batch.iter().map(|envelope| self.apply_one(envelope)).collect()
+    }
+
+    fn share_seat_maps(&mut self, share: ShareSeatMap) {
+        self.layouts.share(share);
+        for showtime in self.showtimes.unchanged_mut() {
+            showtime.seat_map = self.layouts.get(&showtime.map_digest).map.clone();
+        }
     }
 
     fn query(&self, query: &ShardQuery) -> ShardAnswer {

@@ -121,7 +121,7 @@ impl Shard {
 
     fn finish_showtimes(&mut self, loading: &mut BTreeMap<ShowtimeId, Loading>) -> Result<(), CorruptRow> {
         for (id, loading) in std::mem::take(loading) {
-            let showtime = loading.finish(self.state.rules(), &self.state.bounds);
+            let showtime = loading.finish(&mut self.layouts, self.state.rules(), &self.state.bounds);
             let showtime = showtime.map_err(|reason| whole(format!("{id}: {reason}")))?;
             self.showtimes.insert(id, showtime);
         }

@@ -4,6 +4,7 @@ use super::addresses::Addresses;
 use super::closing::Closing;
 use super::commands::cancel_showtime::CalledOff;
 use super::facts::Fact;
+use super::layouts::{LaidOut, Layouts, MapDigest};
 use super::line::{Line, LineHead, LineTables, Standing};
 use super::seating::{BlockId, Seats};
 use super::waitlist::Waitlist;
@@ -163,6 +164,7 @@ pub(crate) struct Showtime {
     pub(crate) id: ShowtimeId,
     settings: Settings,
     pub(crate) seat_map: Arc<SeatMap>,
+    pub(super) map_digest: MapDigest,
     pub(crate) seats: Seats,
     pub(crate) areas: Vec<AreaCounts>,
     pub(crate) blocks: BTreeMap<BlockId, Block>,
@@ -209,7 +211,7 @@ pub(crate) fn content_hash(ask: &CreateShowtime) -> [u8; 32] {
 
 impl Showtime {
     /// A new showtime. The caller has checked every bound.
-    pub(crate) fn new(ask: &CreateShowtime, rules: Rules, bounds: &Bounds) -> Self {
+    pub(crate) fn new(ask: &CreateShowtime, laid_out: LaidOut, bounds: &Bounds) -> Self {
         let settings = Settings {
             organisation: ask.organisation,
             prices: ask.prices.clone(),
@@ -219,17 +221,19 @@ impl Showtime {
             beacon: None,
             created_by: content_hash(ask),
         };
-        Self { is_new: true, ..Self::empty(ask.showtime, settings, ask.seat_map.clone(), rules, bounds) }
+        Self { is_new: true, ..Self::empty(ask.showtime, settings, laid_out, bounds) }
     }
 
-    fn empty(id: ShowtimeId, settings: Settings, seat_map: Arc<SeatMap>, rules: Rules, bounds: &Bounds) -> Self {
+    fn empty(id: ShowtimeId, settings: Settings, laid_out: LaidOut, bounds: &Bounds) -> Self {
+        let LaidOut { digest: map_digest, map: seat_map, layout } = laid_out;
         let areas = seat_map.areas.iter().map(|area| AreaCounts { capacity: area.capacity, held: 0, sold: 0 });
         Self {
             id,
             settings,
-            seats: Seats::new(&seat_map, rules.seats_by_place),
+            seats: Seats::new(&seat_map, layout),
             areas: areas.collect(),
             seat_map,
+            map_digest,
             blocks: BTreeMap::new(),
             line: Line::new(bounds),
             chain: [0; 32],
@@ -670,12 +674,11 @@ impl Loading {
     }
 
     /// The showtime with its seat map, everything available and nobody in line.
-    pub(super) fn finish(self, rules: Rules, bounds: &Bounds) -> Result<Showtime, String> {
-        let seat_map: SeatMap = codec::decode(&self.pieces).map_err(|error| error.to_string())?;
-        seat_map.check().map_err(|error| error.to_string())?;
-        super::check_prices(&seat_map, &self.settings.prices).map_err(|refusal| refusal.to_string())?;
+    pub(super) fn finish(self, layouts: &mut Layouts, rules: Rules, bounds: &Bounds) -> Result<Showtime, String> {
+        let laid_out = layouts.load(&self.pieces, rules)?;
+        super::check_prices(&laid_out.map, &self.settings.prices).map_err(|refusal| refusal.to_string())?;
         self.settings.sale.validate().map_err(|refusal| refusal.to_string())?;
-        Ok(Showtime::empty(self.id, self.settings, Arc::new(seat_map), rules, bounds))
+        Ok(Showtime::empty(self.id, self.settings, laid_out, bounds))
     }
 }
 

@@ -59,6 +59,11 @@ impl Showtimes {
         }
     }
 
+    /// All of them, for a change that no row shows.
+    pub(crate) fn unchanged_mut(&mut self) -> impl Iterator<Item = &mut Showtime> {
+        self.map.values_mut()
+    }
+
     /// All of them, to be loaded: none of them counts as changed afterwards.
     pub(crate) fn loading(&mut self) -> impl Iterator<Item = (ShowtimeId, &mut Showtime)> {
         self.last = None;

@@ -172,7 +172,9 @@ impl<M: StateMachine, L: Loader<M> + Send> MachineLoader for TypedLoader<M, L> {
     }
 
     fn finish(self: Box<Self>) -> Result<Box<dyn Machine>, CorruptRow> {
-        Ok(Box::new(Typed { machine: self.loader.finish()?, program_level: LEVEL_MAX }))
+        let mut machine = self.loader.finish()?;
+        machine.share_seat_maps(super::seat_maps::share);
+        Ok(Box::new(Typed { machine, program_level: LEVEL_MAX }))
     }
 }
 

@@ -1,6 +1,7 @@
 //! The applied state of a group: its machine, and the last log entry applied to it.
 
 pub(crate) mod machine;
+mod seat_maps;
 
 use crate::state::machine::{Looked, Machine, Unfinished};
 use crate::types::{Batch, Entry, LogId, Replies, StoredMembership};

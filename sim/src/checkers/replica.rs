@@ -93,6 +93,7 @@ fn is_there(answer: &DirectoryAnswer) -> bool {
         DirectoryAnswer::Billing(billing) => billing.is_some(),
         DirectoryAnswer::Events { .. }
         | DirectoryAnswer::Profiles(_)
+        | DirectoryAnswer::Level(_)
         | DirectoryAnswer::Showtimes(_)
         | DirectoryAnswer::Groups(_)
         | DirectoryAnswer::TokenKeys { .. }

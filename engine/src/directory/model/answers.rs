@@ -18,6 +18,7 @@ impl Model {
         let mut questions = vec![
             DirectoryQuery::Provisioning,
             DirectoryQuery::Groups,
+            DirectoryQuery::Level,
             DirectoryQuery::TokenKeys,
             DirectoryQuery::PassKeys,
             DirectoryQuery::Organisations,
@@ -137,6 +138,7 @@ impl Model {
                 }),
                 successor: self.successors.iter().find(|(old, _)| old == id).map(|(_, new)| *new),
             },
+            DirectoryQuery::Level => DirectoryAnswer::Level(self.level),
             DirectoryQuery::Billing(id) => {
                 let moved = self.moves.iter().rfind(|(of, _)| of == id).map(|(_, moved)| moved.clone());
                 DirectoryAnswer::Billing(self.showtimes.iter().find(|record| record.showtime == *id).map(|record| {

@@ -201,7 +201,7 @@ fn show(answer: &DirectoryAnswer) -> String {
         DirectoryAnswer::Draft(found) => found.as_ref().map_or("none".into(), |found| show_draft(found)),
         DirectoryAnswer::Drafts(found) => show_list(found, show_draft),
         DirectoryAnswer::Venues(found) => show_list(found, |venue| format!("venue{} {}", venue.venue.0, venue.name)),
-        answer @ (DirectoryAnswer::Billing(_) | DirectoryAnswer::Profiles(_)) => format!("{answer:?}"),
+        answer @ (DirectoryAnswer::Billing(_) | DirectoryAnswer::Profiles(_) | DirectoryAnswer::Level(_)) => format!("{answer:?}"),
         DirectoryAnswer::Catalogue(part) => format!("{part:?}"),
         DirectoryAnswer::AccessibleHours(hours) => hours.map_or("none".into(), |hours| format!("{hours} hours")),
         DirectoryAnswer::Succession { replaced, successor, .. } => {

@@ -52,7 +52,7 @@ impl Shard {
         }
 
         let rules = self.state.rules();
-        let mut showtime = Showtime::new(ask, rules, &self.state.bounds);
+        let mut showtime = Showtime::new(ask, self.layouts.of(&ask.seat_map, rules), &self.state.bounds);
         showtime.line.follow(rules);
         let commitment = showtime.commitment();
         self.showtimes.insert(ask.showtime, showtime);

@@ -16,6 +16,7 @@ use best_runs::BestRuns;
 use free_room::FreeRoom;
 use layout::Layout;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// Seats per page.
 pub(crate) const PAGE_LEN: usize = 256;
@@ -86,7 +87,7 @@ impl Counts {
 #[derive(Debug)]
 pub(crate) struct Seats {
     seats: Vec<Seat>,
-    layout: Layout,
+    layout: Arc<Layout>,
     /// One bit per seat: whether it is available. See [`Layout::bit`].
     free: Vec<u64>,
     /// Seats and places by category and state.
@@ -99,9 +100,8 @@ pub(crate) struct Seats {
 }
 
 impl Seats {
-    /// All seats and places, available. For `seats_by_place` see [`Layout::new`].
-    pub(crate) fn new(map: &SeatMap, seats_by_place: bool) -> Self {
-        let layout = Layout::new(map, seats_by_place);
+    /// All seats and places, available.
+    pub(crate) fn new(map: &SeatMap, layout: Arc<Layout>) -> Self {
         let mut counts = vec![Counts::default(); map.categories.len()];
         for &category in &layout.categories {
             counts[usize::from(category)].add(SeatState::Available, 1);
@@ -117,9 +117,9 @@ impl Seats {
         seats
     }
 
-    /// Lays out the same seats by other rules.
-    pub(crate) fn lay_out(&mut self, map: &SeatMap, seats_by_place: bool) {
-        self.layout = Layout::new(map, seats_by_place);
+    /// Takes another layout of the same seats.
+    pub(crate) fn lay_out(&mut self, layout: Arc<Layout>) {
+        self.layout = layout;
         self.best_runs.clear();
         self.rooms.iter_mut().for_each(|room| *room = None);
         self.find_free();

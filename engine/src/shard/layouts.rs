@@ -1,0 +1,70 @@
+//! The seat maps of a shard. Showtimes with the same map share one copy of it, and of its layout for searching.
+
+use super::seating::layout::Layout;
+use crate::{Rules, SeatMap, ShareSeatMap, codec};
+use sha2::{Digest, Sha256};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+/// SHA-256 of an encoded seat map.
+pub(crate) type MapDigest = [u8; 32];
+
+/// A seat map, and its layout. Clones share both.
+#[derive(Debug, Clone)]
+pub(crate) struct LaidOut {
+    pub(crate) digest: MapDigest,
+    pub(crate) map: Arc<SeatMap>,
+    pub(crate) layout: Arc<Layout>,
+}
+
+/// Derived. Nothing is removed, since no showtime is.
+#[derive(Debug, Default)]
+pub(crate) struct Layouts {
+    known: BTreeMap<MapDigest, LaidOut>,
+    share: Option<ShareSeatMap>,
+}
+
+impl Layouts {
+    /// The copy of a map that has been checked.
+    pub(crate) fn of(&mut self, map: &Arc<SeatMap>, rules: Rules) -> LaidOut {
+        let digest = Sha256::digest(codec::encode(&**map)).into();
+        self.known.get(&digest).cloned().unwrap_or_else(|| self.add(digest, Arc::clone(map), rules))
+    }
+
+    /// The copy of a stored map.
+    pub(crate) fn load(&mut self, bytes: &[u8], rules: Rules) -> Result<LaidOut, String> {
+        let digest = Sha256::digest(bytes).into();
+        if let Some(known) = self.known.get(&digest) {
+            return Ok(known.clone());
+        }
+        let map: SeatMap = codec::decode(bytes).map_err(|error| error.to_string())?;
+        map.check().map_err(|error| error.to_string())?;
+        Ok(self.add(digest, Arc::new(map), rules))
+    }
+
+    fn add(&mut self, digest: MapDigest, map: Arc<SeatMap>, rules: Rules) -> LaidOut {
+        let map = if let Some(share) = self.share { share(digest, map) } else { map };
+        let layout = Arc::new(Layout::new(&map, rules.seats_by_place));
+        self.known.entry(digest).or_insert(LaidOut { digest, map, layout }).clone()
+    }
+
+    /// What was returned with this digest, as it is now.
+    pub(crate) fn get(&self, digest: &MapDigest) -> &LaidOut {
+        &self.known[digest]
+    }
+
+    /// Lays out all maps by other rules.
+    pub(crate) fn follow(&mut self, rules: Rules) {
+        for known in self.known.values_mut() {
+            known.layout = Arc::new(Layout::new(&known.map, rules.seats_by_place));
+        }
+    }
+
+    /// Exchanges all maps, and those to come, for what `share` returns.
+    pub(crate) fn share(&mut self, share: ShareSeatMap) {
+        self.share = Some(share);
+        for known in self.known.values_mut() {
+            known.map = share(known.digest, Arc::clone(&known.map));
+        }
+    }
+}

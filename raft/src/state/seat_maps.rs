@@ -1,0 +1,75 @@
+//! One copy of each seat map for all groups of a process. The dates of a house are spread over the groups, and a map takes
+//! more than a hundred bytes a seat.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, Weak};
+use vestibule_engine::SeatMap;
+
+/// Maps never change, so nothing that a group does depends on what is here.
+static KNOWN: Mutex<Known> = Mutex::new(Known { maps: BTreeMap::new(), sweep_at: SWEEP_MIN });
+
+/// With fewer maps than this, nobody looks for those that are gone.
+const SWEEP_MIN: usize = 64;
+
+struct Known {
+    maps: BTreeMap<[u8; 32], Weak<SeatMap>>,
+    /// With so many entries, those of maps that no group has any more are removed.
+    sweep_at: usize,
+}
+
+/// See [`ShareSeatMap`](vestibule_engine::ShareSeatMap).
+pub(super) fn share(digest: [u8; 32], map: Arc<SeatMap>) -> Arc<SeatMap> {
+    let mut known = KNOWN.lock().expect("no holder of this lock panics");
+    if let Some(same) = known.maps.get(&digest).and_then(Weak::upgrade) {
+        return same;
+    }
+    if known.maps.len() >= known.sweep_at {
+        known.maps.retain(|_, map| map.strong_count() > 0);
+        known.sweep_at = SWEEP_MIN.max(2 * known.maps.len());
+    }
+    known.maps.insert(digest, Arc::downgrade(&map));
+    map
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::machine;
+    use sha2::{Digest, Sha256};
+    use vestibule_engine::*;
+
+    #[test]
+    fn all_groups_share_a_map_also_after_a_restart_and_drop_it_with_the_last() {
+        let category = Category { name: "Floor".into(), color: String::new() };
+        let area = Area { name: "Floor".into(), capacity: 10, category: CategoryId(0) };
+        let map = SeatMap::new("A house of this test alone".into(), vec![category], Vec::new(), vec![area]);
+        let map = Arc::new(map.expect("a sound plan"));
+        let digest: [u8; 32] = Sha256::digest(codec::encode(&*map)).into();
+        let users = || KNOWN.lock().expect("it is not poisoned").maps.get(&digest).map_or(0, Weak::strong_count);
+        let with_two_dates = |group| {
+            let create = |number| {
+                let command = ShardCommand::CreateShowtime(CreateShowtime {
+                    showtime: ShowtimeId::new(group, number),
+                    organisation: OrganisationId(1),
+                    seat_map: map.clone(),
+                    prices: vec![Money { amount: 100, currency: Currency(*b"EUR") }],
+                    sale: Sale::default(),
+                    draw_secret: [7; 32],
+                });
+                codec::encode(&Envelope { request: None, command }).into()
+            };
+            let mut machine = machine::load(group, std::iter::empty()).expect("no rows are the empty state");
+            let replies = machine.apply(Timestamp(1), &[create(1), create(2)]).expect("they are commands");
+            assert!(replies.iter().all(|reply| reply.result.is_ok()), "{replies:?}");
+            machine
+        };
+
+        // A group refers to it once, and so does each of its showtimes.
+        let (first, second) = (with_two_dates(GroupId(1)), with_two_dates(GroupId(2)));
+        assert_eq!(users(), 6);
+        let restarted = machine::load(GroupId(2), second.rows().into_iter()).expect("its own rows");
+        assert_eq!((users(), restarted.digest()), (9, second.digest()));
+        drop((first, second, restarted));
+        assert_eq!(users(), 0);
+    }
+}
