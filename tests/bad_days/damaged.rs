@@ -32,6 +32,7 @@ fn kind(path: &Path) -> (&'static str, Expected) {
         "spare" | "ballast" => ("reserve", Expected::MadeGood),
         // It records how recent the data of other nodes is, which they report again.
         "seen" => ("seen", Expected::MadeGood),
+        _ if name.ends_with(".used") => ("reserve", Expected::MadeGood),
         _ if name.ends_with(".wal") => ("segment", Expected::Refused),
         _ if is_under("checkpoint") => ("checkpoint", Expected::MadeGood),
         _ => panic!("{} is of no kind that this test knows", path.display()),

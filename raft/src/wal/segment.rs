@@ -9,8 +9,12 @@ use std::sync::Arc;
 pub(crate) const SEGMENT_HEADER_LEN: u64 = 4096;
 const MAGIC: [u8; 8] = *b"VSTBWALS";
 const NAME_SUFFIX: &str = ".wal";
-/// A zeroed file that will become the next segment.
+/// A file that will become the next segment: zeroed, or a segment that was dropped.
 pub(crate) const SPARE_NAME: &str = "spare";
+/// The suffix of a segment that was dropped, and waits to become the spare.
+const USED_SUFFIX: &str = ".used";
+/// The most such files. Segments are dropped several at a time, and each that is deleted has to be zeroed again.
+const USED_MAX: usize = 8;
 /// A segment that is being made without a spare. It is renamed when it has its full length.
 const SEGMENT_DRAFT_NAME: &str = "segment.draft";
 /// The suffix of a file that is being made.
@@ -77,6 +81,38 @@ pub(crate) async fn make_segment(disk: &dyn Disk, number: u64, owner: Owner, len
     file.sync_data().await?;
     disk.sync_directory().await?;
     Ok(Segment { number, file })
+}
+
+/// Takes a segment out of the log. Its file is kept for a later segment if there is no spare, or if the disk `is_roomy`.
+pub(crate) async fn drop_segment(disk: &dyn Disk, number: u64, is_roomy: bool) -> io::Result<()> {
+    let (name, names) = (segment_name(number), disk.list().await?);
+    if !names.iter().any(|name| name == SPARE_NAME) {
+        disk.rename(&name, SPARE_NAME).await
+    } else if is_roomy && names.iter().filter(|name| name.ends_with(USED_SUFFIX)).count() < USED_MAX {
+        disk.rename(&name, &format!("{number:016x}{USED_SUFFIX}")).await
+    } else {
+        disk.remove(&name).await
+    }
+}
+
+/// The names of the segments that were dropped and kept.
+pub(crate) async fn used_files(disk: &dyn Disk) -> io::Result<Vec<String>> {
+    Ok(disk.list().await?.into_iter().filter(|name| name.ends_with(USED_SUFFIX)).collect())
+}
+
+/// Makes sure that there is a spare of this length: a used file, or else a new one.
+pub(crate) async fn keep_spare(disk: &dyn Disk, len: u64) -> io::Result<()> {
+    if has_file(disk, SPARE_NAME, len).await? {
+        return Ok(());
+    }
+    for used in used_files(disk).await? {
+        if has_file(disk, &used, len).await? {
+            disk.rename(&used, SPARE_NAME).await?;
+            return disk.sync_directory().await;
+        }
+        disk.remove(&used).await?;
+    }
+    keep_file(disk, SPARE_NAME, len).await
 }
 
 /// Whether a file with this name and length exists.

@@ -32,9 +32,18 @@ const PLENTY_INTERVAL: Duration = Duration::from_secs(2);
 /// More than a fast disk can write in [`PLENTY_INTERVAL`].
 const PLENTY: u64 = 16 << 30;
 
+/// A disk with less free space than so many ballasts or segments keeps no segments that were dropped.
+const ROOMY_FACTOR: u64 = 32;
+
 impl Shared {
     fn set_full(&self, is_full: bool) {
         self.full.send_if_modified(|now| std::mem::replace(now, is_full) != is_full);
+    }
+
+    /// Whether the disk had so much room at the last look that files may be kept which are not needed now.
+    pub(crate) fn is_roomy(&self) -> bool {
+        let WalConfig { segment_len, ballast_len, .. } = self.config;
+        self.free_bytes.load(Ordering::Relaxed) >= segment_len.max(ballast_len).saturating_mul(ROOMY_FACTOR)
     }
 
     /// Notes how many bytes of the current segment are left.
@@ -76,7 +85,7 @@ async fn make_files(shared: &Shared) -> io::Result<()> {
     if ballast_len > 0 {
         segment::keep_file(&*shared.disk, BALLAST_NAME, ballast_len).await?;
     }
-    segment::keep_file(&*shared.disk, SPARE_NAME, segment_len).await
+    segment::keep_spare(&*shared.disk, segment_len).await
 }
 
 async fn has_spare(shared: &Shared) -> io::Result<bool> {
@@ -99,8 +108,14 @@ fn pause(free: u64, ballast_len: u64) -> Duration {
 
 /// Checks the disk once, and makes or deletes the spare and the ballast as needed. Returns when to check again.
 async fn tend(shared: &Shared) -> io::Result<Duration> {
-    let free = shared.disk.free_bytes().await?;
-    shared.free_bytes.store(free, Ordering::Relaxed);
+    shared.free_bytes.store(shared.disk.free_bytes().await?, Ordering::Relaxed);
+    if !shared.is_roomy() {
+        for used in segment::used_files(&*shared.disk).await? {
+            shared.disk.remove(&used).await?;
+            shared.free_bytes.store(shared.disk.free_bytes().await?, Ordering::Relaxed);
+        }
+    }
+    let free = shared.free_bytes.load(Ordering::Relaxed);
     shared.size_bytes.store(shared.disk.size_bytes().await?, Ordering::Relaxed);
     let ballast_len = shared.config.ballast_len;
     let is_full = *shared.full.borrow();

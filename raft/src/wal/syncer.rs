@@ -332,8 +332,7 @@ impl Syncer {
         Ok(placed)
     }
 
-    /// Drops the segments before the oldest one with an entry that is not purged on disk. One of them becomes the spare
-    /// file if there is none.
+    /// Drops the segments before the oldest one with an entry that is not purged on disk.
     async fn drop_segments(&mut self) -> io::Result<()> {
         let Some(current) = self.head.segment.as_ref().map(|segment| segment.number) else { return Ok(()) };
         let Some(first) = lock(&self.shared.segments).keys().next().copied() else { return Ok(()) };
@@ -351,13 +350,7 @@ impl Syncer {
         for number in dropped {
             lock(&self.shared.segments).remove(&number);
             self.head.extents.0.remove(&number);
-            let name = segment::segment_name(number);
-            let has_spare = self.shared.disk.list().await?.iter().any(|name| name == segment::SPARE_NAME);
-            if has_spare {
-                self.shared.disk.remove(&name).await?;
-            } else {
-                self.shared.disk.rename(&name, segment::SPARE_NAME).await?;
-            }
+            segment::drop_segment(&*self.shared.disk, number, self.shared.is_roomy()).await?;
         }
         self.shared.disk.sync_directory().await
     }

@@ -336,6 +336,43 @@ async fn the_manifest_outlives_damage_to_its_older_half() {
 }
 
 #[tokio::test]
+async fn segments_that_are_dropped_together_all_become_segments_again() {
+    use std::os::unix::fs::MetadataExt;
+    let dir = tempfile::tempdir().expect("a temporary directory");
+    let (wal, _) = open(dir.path()).await.expect("it opens");
+    let log = wal.group(GROUP);
+    // Open files keep their numbers from being given to new ones.
+    let (mut files, mut next, mut counts) = (BTreeMap::new(), 0, Vec::new());
+    for _ in 0..3 {
+        while segment_files(dir.path()).len() < 5 {
+            let deadline = std::time::Instant::now() + std::time::Duration::from_secs(20);
+            while !dir.path().join("spare").exists() {
+                assert!(std::time::Instant::now() < deadline, "there is no spare");
+                tokio::time::sleep(std::time::Duration::from_millis(5)).await;
+            }
+            append(&log, next..next + 10, 700).await;
+            next += 10;
+        }
+        for path in segment_files(dir.path()) {
+            let file = std::fs::File::open(path).expect("it is there");
+            files.insert(file.metadata().expect("it is open").ino(), file);
+        }
+        counts.push(files.len());
+        log.purge(at(next - 1)).await.expect("it is purged");
+        // Segments are dropped after the frame that has the purge, and before the next.
+        for _ in 0..2 {
+            append(&log, next..next + 1, 700).await;
+            next += 1;
+        }
+    }
+    assert!(counts[2] <= 6, "five segments and a spare are enough, and there were {counts:?}");
+    let entries = read_all(&log).await;
+    wal.close().await;
+    let (wal, _) = open(dir.path()).await.expect("it opens again");
+    assert_eq!(read_all(&wal.group(GROUP)).await, entries, "nothing of a file's earlier life shows");
+}
+
+#[tokio::test]
 async fn a_spare_of_another_length_is_made_again() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     std::fs::write(dir.path().join("spare"), [0; 4096]).expect("files can be written");
