@@ -38,7 +38,7 @@ pub struct NodeConfig {
     pub timing: Timing,
     /// Sizes of the log.
     pub wal: WalConfig,
-    /// How often changes are written to the checkpoints.
+    /// How often changes are written to the checkpoints. While that takes long, the pauses are up to twelve times as long.
     pub checkpoint_interval: Duration,
     /// After this many bytes of applied log, changes are written earlier than that.
     pub checkpoint_bytes: u64,

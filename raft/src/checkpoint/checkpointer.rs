@@ -20,6 +20,10 @@ use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::Instant;
 use vestibule_engine::{CorruptRow, GroupId, LEVEL_MAX, Row, check_not_outdated, is_of_raised_groups, level_in};
 
+/// A pause is so many times as long as the checkpoint before it, and so many intervals at most.
+const PAUSE_FACTOR: u32 = 30;
+const INTERVALS_MAX: u32 = 12;
+
 /// Work whose result somebody waits for.
 pub(super) type Job = Box<dyn for<'a> FnOnce(&'a mut Checkpointer) -> BoxFuture<'a, ()> + Send>;
 
@@ -74,12 +78,13 @@ impl Checkpointer {
                     () = tokio::time::sleep_until(due) => {}
                     () = self.dirt.due() => {}
                 } } => {
+                    let begun = Instant::now();
                     if let Err(error) = self.write_changes().await {
                         self.fail.send_replace(Condition::Failed(error.to_string()));
                         return;
                     }
                     self.pulse.note_step();
-                    due = Instant::now() + self.interval;
+                    due = Instant::now() + pause_after(begun.elapsed(), self.interval);
                 }
             }
         }
@@ -323,6 +328,12 @@ impl Checkpointer {
         }
         Ok(())
     }
+}
+
+/// The pause after a checkpoint that `took` so long. Each one writes the newest leaves of the store again, whole, so under
+/// load fewer checkpoints cost less. What a restart has to apply again is bounded by [`Dirt`] all the same.
+fn pause_after(took: Duration, interval: Duration) -> Duration {
+    took.saturating_mul(PAUSE_FACTOR).clamp(interval, interval.saturating_mul(INTERVALS_MAX))
 }
 
 /// Runs a step of a loader. A panic is a refusal too: it would end the checkpointer, which is taken for damage.

@@ -21,6 +21,9 @@ use vestibule_engine::Level;
 const LEAF_FANOUT: usize = 128;
 /// Bytes of memory for sled's cache. Small, because the store is mostly written and rarely read.
 const CACHE_BYTES: usize = 32 << 20;
+/// sled compresses every leaf that it writes. This level of zstd only drops what plainly repeats: level 1 takes several
+/// times as long, to save about a quarter of the disk.
+const COMPRESSION_LEVEL: i32 = -20;
 /// How often to log that sled is still opening its database.
 const NOTICE_INTERVAL: Duration = Duration::from_secs(10);
 /// The most rows removed in one write when a namespace is cleared.
@@ -327,7 +330,7 @@ fn open(directory: &Path, patience: Duration) -> Result<Database, SledOpenError>
                 .path(&path)
                 .flush_every_ms(Some(FLUSH_EVERY_MS))
                 .cache_capacity_bytes(CACHE_BYTES)
-                .zstd_compression_level(1)
+                .zstd_compression_level(COMPRESSION_LEVEL)
                 .open::<LEAF_FANOUT>()
         });
         // After the timeout nobody receives this.
