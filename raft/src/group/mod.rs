@@ -26,7 +26,7 @@ use freshness::{CaughtUp, Heard};
 use openraft::async_runtime::WatchReceiver;
 use openraft::raft::AppendEntriesRequest;
 use openraft::{Instant as _, Raft, ReadPolicy, ServerState};
-use proposer::{Proposal, Proposed, Stamps, propose, tick};
+use proposer::{Crowds, Proposal, Proposed, Stamps, propose, tick};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, RwLock};
@@ -52,6 +52,7 @@ pub(crate) struct Shared {
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) clock_watch: Arc<ClockWatch>,
     pub(crate) instruments: Arc<Instruments>,
+    pub(crate) crowds: Crowds,
 }
 
 /// A group with a replica on this node.
@@ -136,6 +137,7 @@ impl Group {
             clock: shared.clock.clone(),
             clock_watch: shared.clock_watch.clone(),
             instruments: shared.instruments.clone(),
+            crowds: shared.crowds.clone(),
         };
         tokio::spawn(propose(weak.clone(), queue, stamps));
         tokio::spawn(tick(weak, shared.clock.clone()));

@@ -12,8 +12,10 @@ use openraft::async_runtime::WatchReceiver;
 use openraft::errors::{ClientWriteError, ForwardReason, RaftError};
 use openraft::{Raft, ReadPolicy};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 use tokio::sync::{Semaphore, oneshot};
+use tokio::time::Instant;
 use vestibule_engine::Reply;
 use vestibule_sync::proposal_queue::{ProposalQueue, Waiting};
 
@@ -23,6 +25,10 @@ const WRITE_PATIENCE: Duration = Duration::from_secs(30);
 const TICK_PATIENCE: Duration = Duration::from_secs(5);
 /// How many entries of a group may be under way at once. More would make entries smaller, not faster.
 const IN_FLIGHT_MAX: usize = 2;
+/// From so many commands on, an entry is a crowd's.
+const CROWD_MIN: usize = 16;
+/// The longest that a crowd waits, so that those of other groups have their turn.
+const CROWD_PAUSE_MAX: Duration = Duration::from_millis(10);
 /// The shortest time between two ticks.
 const TICK_INTERVAL_MIN: Duration = Duration::from_millis(5);
 /// How long to wait after a refused tick. The reason, such as a wrong clock, a full disk or a full queue, usually lasts
@@ -67,6 +73,27 @@ pub(super) struct Stamps {
     pub(super) clock: Arc<dyn Clock>,
     pub(super) clock_watch: Arc<ClockWatch>,
     pub(super) instruments: Arc<Instruments>,
+    pub(super) crowds: Crowds,
+}
+
+/// The groups of a node that are busy with a crowd. An entry costs as much as some fifty commands, so a crowd is served
+/// sooner by fewer and larger entries: one at a time, and on average one for the whole node.
+#[derive(Clone, Default)]
+pub(crate) struct Crowds(Arc<AtomicU32>);
+
+impl Crowds {
+    /// Waits for a crowd's entry. Then waits as long again for each other crowd, unless `is_urgent` says not to. No
+    /// group waits for another, which may never finish.
+    async fn serve(&self, entry: impl Future<Output = ()>, is_urgent: impl FnOnce() -> bool) {
+        let begun = Instant::now();
+        self.0.fetch_add(1, Ordering::Relaxed);
+        entry.await;
+        let others = self.0.load(Ordering::Relaxed).saturating_sub(1);
+        if others > 0 && !is_urgent() {
+            tokio::time::sleep(begun.elapsed().saturating_mul(others).min(CROWD_PAUSE_MAX)).await;
+        }
+        self.0.fetch_sub(1, Ordering::Relaxed);
+    }
 }
 
 /// Proposes one entry after another, with all commands that have arrived since the last.
@@ -88,14 +115,20 @@ pub(super) async fn propose(group: std::sync::Weak<Group>, queue: Arc<ProposalQu
         let commands: Vec<Bytes> = proposals.iter().map(|proposal| proposal.command.clone()).collect();
         stamps.instruments.batch_commands.observe(commands.len() as u64);
         let batch = Batch::new(now, &commands);
-        tokio::spawn(async move {
+        let is_crowd = proposals.len() >= CROWD_MIN && !queue.has_full_batch();
+        let proposed = async move {
             let written = tokio::time::timeout(WRITE_PATIENCE, write(&raft, batch)).await;
             drop(permit);
             match written {
                 Ok(written) => answer(proposals, written, &roster),
                 Err(_) => refuse(proposals, &Unproposed::Unknown("the entry was not applied in time".to_owned())),
             }
-        });
+        };
+        if is_crowd {
+            stamps.crowds.serve(proposed, || queue.has_full_batch()).await;
+        } else {
+            tokio::spawn(proposed);
+        }
     }
 }
 
@@ -198,7 +231,6 @@ mod tests {
     use crate::node::tests::lone_node_with;
     use crate::types::to_log_id;
     use crate::wal::LogPosition;
-    use tokio::time::Instant;
     use vestibule_engine::GroupId;
     use vestibule_engine::Outcome;
 
@@ -211,6 +243,21 @@ mod tests {
         }))
         .await;
         begun.elapsed()
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_crowd_pauses_only_beside_others_and_never_waits_for_them() {
+        let crowds = Crowds::default();
+        let millis = async |entry: u64, is_urgent: bool| {
+            let begun = Instant::now();
+            crowds.serve(tokio::time::sleep(Duration::from_millis(entry)), || is_urgent).await;
+            begun.elapsed().as_millis()
+        };
+        assert_eq!(millis(3, false).await, 3);
+        let beside = async { [millis(3, false).await, millis(50, false).await, millis(3, true).await] };
+        let (_without_majority, beside) = tokio::join!(millis(30_000, false), beside);
+        assert_eq!(beside, [6, 60, 3]);
+        assert_eq!(millis(3, false).await, 3);
     }
 
     #[tokio::test(start_paused = true)]

@@ -163,6 +163,7 @@ impl Node {
         let (stop, follower) = stop::switch();
         let (fail, failed) = watch::channel(None);
         let shared = Shared {
+            crowds: Default::default(),
             node: config.id,
             proposals: config.proposals,
             timing: config.timing,

@@ -83,6 +83,11 @@ impl<T: Waiting> ProposalQueue<T> {
         self.len() == 0
     }
 
+    /// Whether as much waits as is taken at a time.
+    pub fn has_full_batch(&self) -> bool {
+        self.lanes.look(|lanes| lanes.len >= self.bounds.batch_len_max || lanes.bytes >= self.bounds.batch_bytes_max)
+    }
+
     /// Queues `item`. Gives those for which there is no room: `item` itself, or some of a longer lane.
     #[must_use = "refused commands need an answer"]
     pub fn push(&self, asker: Asker, item: T) -> Vec<T> {
