@@ -52,7 +52,7 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     } else {
         &args.data
     };
-    let http = TcpListener::bind(args.http).await.with_context(|| format!("cannot listen on {}", args.http))?;
+    let http = gateway::listen(args.http)?;
     let url = format!("http://{}", http.local_addr()?);
     let (mut remembered, listeners) = addresses(root, &args).await?;
 

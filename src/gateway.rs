@@ -7,7 +7,7 @@ use axum::http::Uri;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::process::ExitCode;
 use std::sync::Arc;
-use tokio::net::TcpListener;
+use tokio::net::{TcpListener, TcpSocket};
 use vestibule_cluster::GrpcCluster;
 use vestibule_cluster::admin::Admin;
 use vestibule_gateway::{Gateway, GatewayConfig, NoPayments, PaymentProvider, Sandbox, serve};
@@ -94,6 +94,22 @@ fn for_crowds(gateway: Gateway, args: &CrowdArgs) -> anyhow::Result<Gateway> {
     }
 }
 
+/// Listens for a crowd.
+pub(crate) fn listen(address: SocketAddr) -> anyhow::Result<TcpListener> {
+    /// Connections that may wait to be accepted; the system may allow fewer. With the usual 128, whoever comes in the
+    /// same moment as too many others is not heard until a second later.
+    const BACKLOG: u32 = 65_535;
+    let listening = || {
+        let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
+        socket.set_reuseaddr(true)?;
+        // Connections inherit this: a short message is sent at once, also while the one before is not acknowledged.
+        socket.set_nodelay(true)?;
+        socket.bind(address)?;
+        socket.listen(BACKLOG)
+    };
+    listening().with_context(|| format!("cannot listen on {address}"))
+}
+
 pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
     let usual = GatewayConfig::default();
     let connections_max = open_files::connections(args.crowd.connections, usual.connections_max)?;
@@ -103,7 +119,7 @@ pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
     cluster.shuffle(SystemIds.draw() as u64);
     let gateway = connect_by(cluster, config, &args.nodes, payments(&args), &args.admin)?;
     let gateway = for_crowds(gateway, &args.crowd)?;
-    let listener = TcpListener::bind(args.http).await.with_context(|| format!("cannot listen on {}", args.http))?;
+    let listener = listen(args.http)?;
     let gateway = found_at(gateway, &args.public_url, listener.local_addr()?)?.with_drand(&args.drand_urls)?;
     tracing::info!(http = %args.http, "the gateway is up");
     serve(listener, gateway, async {
@@ -120,6 +136,18 @@ mod tests {
     use super::*;
     use crate::cli::{Cli, Command};
     use clap::Parser;
+
+    #[cfg(target_os = "linux")]
+    #[tokio::test]
+    async fn many_connect_before_the_first_is_accepted_and_get_their_messages_at_once() {
+        let listener = listen((Ipv4Addr::LOCALHOST, 0).into()).expect("loopback has free ports");
+        let address = listener.local_addr().expect("it is bound");
+        let allowed = std::fs::read_to_string("/proc/sys/net/core/somaxconn").ok();
+        let allowed = allowed.and_then(|text| text.trim().parse().ok()).unwrap_or(128_usize);
+        let connect = |_| std::net::TcpStream::connect_timeout(&address, std::time::Duration::from_secs(20));
+        let _waiting: Vec<_> = (0..allowed.min(300)).map(connect).collect::<Result<_, _>>().expect("all are heard");
+        assert!(listener.accept().await.expect("one waits").0.nodelay().expect("it is a socket"));
+    }
 
     #[test]
     fn the_sandbox_sells_to_other_machines_only_where_somebody_said_so() {

@@ -165,7 +165,7 @@ impl Desk {
         let filter =
             EventFilter { organisation: Some(house), from: Some(now), limit: EVENTS_MAX, ..EventFilter::default() };
         let mut coming = Vec::new();
-        for event in self.see_events(filter).await?.events {
+        for event in self.see_events(filter).await?.events.iter() {
             let Ok(bill) = self.on_the_bill(event.event).await else { continue };
             let later = bill.showtimes.iter().filter(|showtime| showtime.starts_at > now);
             coming.extend(later.map(|showtime| (showtime.starts_at, showtime.showtime, bill.clone())));

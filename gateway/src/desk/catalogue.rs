@@ -5,7 +5,6 @@ use crate::ground::fault::Fault;
 use crate::mirror::{Calendar, EventsFound, OnTheBill, check_search, read_event};
 use crate::tokens::Caller;
 use std::sync::Arc;
-use std::time::Duration;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, Particulars, ShowtimeRecord,
@@ -30,7 +29,9 @@ impl Desk {
             return Ok(found);
         }
         match self.cluster.ask_directory(&DirectoryQuery::Events(filter), Consistency::AppliedMin(0)).await? {
-            DirectoryAnswer::Events { events, next } => Ok(EventsFound { events, next, age: Duration::ZERO }),
+            DirectoryAnswer::Events { events, next } => {
+                Ok(EventsFound { events: events.into(), next, ..EventsFound::default() })
+            }
             _ => Err(Fault::internal("asking for events gave something else")),
         }
     }

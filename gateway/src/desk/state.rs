@@ -10,7 +10,7 @@ use crate::ground::metrics::Metrics;
 use crate::ground::returns::Returns;
 use crate::ground::site::Site;
 use crate::ground::streams::Streams;
-use crate::mirror::{Catalogue, Glances, Mirror, Pictures, Playbill};
+use crate::mirror::{Catalogue, Glances, Mirror, Pictures, Playbill, PreparedPages};
 use crate::payment::PaymentProvider;
 use crate::presence::Presence;
 use crate::tokens::{LinkKey, Tokens};
@@ -33,6 +33,7 @@ pub(crate) struct Desk {
     pub(crate) metrics: Metrics,
     pub(crate) tokens: Arc<Tokens>,
     pub(crate) mirror: Arc<Mirror>,
+    pub(crate) pages: PreparedPages,
     pub(crate) payments: Arc<dyn PaymentProvider>,
     pub(crate) presence: Arc<Presence>,
     pub(crate) streams: Streams,
@@ -84,6 +85,7 @@ impl Desk {
         Self {
             tokens: Arc::new(tokens),
             mirror: Arc::new(Mirror::new(cluster.clone(), Arc::clone(&config), metrics.clone())),
+            pages: PreparedPages::new(ids.draw()),
             presence: Arc::default(),
             streams: Streams::new(&config, metrics.clone()),
             returns: Returns::default(),

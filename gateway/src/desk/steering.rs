@@ -171,6 +171,6 @@ impl Desk {
     ) -> Result<(Vec<EventId>, Option<EventId>), Fault> {
         let filter = EventFilter { organisation: Some(house), after, limit, ..EventFilter::default() };
         let EventsFound { events, next, .. } = self.see_events(filter).await?;
-        Ok((events.into_iter().map(|event| event.event).collect(), next))
+        Ok((events.iter().map(|event| event.event).collect(), next))
     }
 }

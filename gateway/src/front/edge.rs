@@ -1,11 +1,11 @@
 //! The outermost layer: every request and every response passes it.
 
 use super::head::{head_too_large, is_too_long};
-use super::limits::{Limits, limit};
-use super::request_id::{REQUEST_ID, request_id};
+use super::limits::{Limits, limit, peer_of};
+use super::request_id::{REQUEST_ID, RequestIds};
 use super::slots::Slots;
 use crate::desk::Desk;
-use crate::ground::metrics::Full;
+use crate::ground::metrics::{Answers, Full};
 use crate::http::problem::Problem;
 use crate::pages;
 use axum::extract::{MatchedPath, Request, State};
@@ -30,13 +30,19 @@ pub(super) struct Edge {
     pub(super) limits: OnceLock<Limits>,
     /// Limits the requests under way.
     pub(super) slots: Arc<Slots>,
+    pub(super) ids: RequestIds,
+    /// Counts the statuses that are answered at once.
+    pub(super) statuses: OnceLock<Answers>,
 }
 
 /// Gives the request an id, a slot and a time limit; writes problems, logs and metrics.
 pub(super) async fn pass(State(edge): State<Arc<Edge>>, request: Request, next: Next) -> Response {
+    if let Some(response) = edge.at_once(&request, peer_of(&request)) {
+        return response;
+    }
     let desk = &*edge.desk;
     let started = Instant::now();
-    let request_id = request_id(desk, request.headers());
+    let request_id = edge.ids.of(request.headers());
     let method = request.method().clone();
     let route = request.extensions().get::<MatchedPath>().map(MatchedPath::as_str);
     let route = route.map_or_else(|| Arc::clone(&NO_ROUTE), Arc::from);
@@ -81,7 +87,7 @@ pub(super) async fn pass(State(edge): State<Arc<Edge>>, request: Request, next: 
     response
 }
 
-async fn handle(Edge { desk, limits, slots }: &Edge, request: Request, next: Next) -> Response {
+async fn handle(Edge { desk, limits, slots, .. }: &Edge, request: Request, next: Next) -> Response {
     if is_too_long(&request) {
         return head_too_large().into_response();
     }

@@ -3,6 +3,7 @@
 use super::edge::Edge;
 use super::limits::Limits;
 use super::limits::Proxies;
+use super::request_id::RequestIds;
 use super::router::router;
 use super::slots::Slots;
 use crate::desk::{Desk, bring_rounds};
@@ -26,7 +27,7 @@ use vestibule_engine::{OrganisationId, Role, UserId};
 #[derive(Clone)]
 pub struct Gateway {
     pub(super) desk: Arc<Desk>,
-    edge: Arc<Edge>,
+    pub(super) edge: Arc<Edge>,
     /// Where rounds of drand are fetched. Taken by the task that fetches them.
     drand: Arc<Mutex<Option<Sources>>>,
 }
@@ -83,7 +84,8 @@ impl Gateway {
     ) -> Self {
         let slots = Slots::new(config.requests_max);
         let desk = Arc::new(Desk::new(config, cluster, clock, ids, payments));
-        let edge = Arc::new(Edge { desk: Arc::clone(&desk), limits: OnceLock::new(), slots });
+        let (ids, statuses) = (RequestIds::new(desk.ids.draw()), OnceLock::new());
+        let edge = Arc::new(Edge { desk: Arc::clone(&desk), limits: OnceLock::new(), slots, ids, statuses });
         Self { desk, edge, drand: Arc::default() }
     }
 

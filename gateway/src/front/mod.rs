@@ -1,9 +1,10 @@
 //! The front door: connections, what every request passes, and the [`Gateway`] that puts all floors together.
 //!
 //! `head`, `request_id`, `slots`, `limits`: what is checked of every request. `edge`: does so, and writes problems and
-//! metrics. `router`: the faces behind the edge. `gateway`: the handle of the process. `connection`: accepts connections,
+//! metrics. `at_once`: answers the status of a line. `router`: the faces behind the edge. `gateway`: the handle of the process. `connection`: accepts connections,
 //! bounds what each may cost, and closes them without losing a response.
 
+mod at_once;
 mod connection;
 mod edge;
 mod gateway;

@@ -19,7 +19,7 @@ pub fn rights() -> Vec<Right> {
 pub(super) fn router(edge: Arc<Edge>) -> Router {
     let desk = Arc::clone(&edge.desk);
     Router::new()
-        .nest("/api/v1", routes::calls(&desk))
+        .merge(routes::calls(&desk))
         .merge(pages::pages(&desk))
         .merge(routes::fixed(&desk))
         .fallback(|uri: Uri, headers: HeaderMap| async move {

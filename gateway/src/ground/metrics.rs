@@ -211,8 +211,15 @@ impl Metrics {
         let method = method_label(method);
         let labels = RequestLabels { method, route: Arc::clone(route), status };
         self.0.requests.get_or_create(&labels).inc();
-        let labels = RouteLabels { method, route: Arc::clone(route) };
+        let labels = RouteLabels { method, route: labels.route };
         self.0.seconds.get_or_create(&labels).observe(took.as_secs_f64());
+    }
+
+    /// The metrics of one kind of answer, for who counts so many that looking them up would show.
+    pub(crate) fn answers(&self, method: &'static str, route: &str, status: u16) -> Answers {
+        let requests = self.0.requests.get_or_create(&RequestLabels { method, route: route.into(), status }).clone();
+        let seconds = self.0.seconds.get_or_create(&RouteLabels { method, route: route.into() }).clone();
+        Answers { requests, seconds }
     }
 
     /// Counts a request as under way while the value lives.
@@ -296,6 +303,19 @@ impl Metrics {
                 String::new()
             }
         }
+    }
+}
+
+/// The metrics of one kind of answer.
+pub(crate) struct Answers {
+    requests: Counter,
+    seconds: Histogram,
+}
+
+impl Answers {
+    pub(crate) fn count(&self, took: Duration) {
+        self.requests.inc();
+        self.seconds.observe(took.as_secs_f64());
     }
 }
 

@@ -44,15 +44,20 @@ impl SharedBody {
 
     /// The compressed bytes, if the client accepts them and they are shorter.
     pub(crate) async fn gzip_for(&self, takes_gzip: bool, heavy: &Heavy) -> Result<Option<Bytes>, Fault> {
-        let len = self.0.plain.len();
-        if len < GZIP_LEN_MIN || !takes_gzip {
-            return Ok(None);
-        }
-        if len <= LIGHT_LEN_MAX || self.0.gzip.get().is_some() {
-            return Ok(self.gzip());
+        if let Some(gzip) = self.gzip_at_hand(takes_gzip) {
+            return Ok(gzip);
         }
         let body = self.clone();
         heavy.run(move || body.gzip()).await
+    }
+
+    /// The same, unless it is heavy work that is still to be done.
+    pub(crate) fn gzip_at_hand(&self, takes_gzip: bool) -> Option<Option<Bytes>> {
+        let len = self.0.plain.len();
+        if len < GZIP_LEN_MIN || !takes_gzip {
+            return Some(None);
+        }
+        (len <= LIGHT_LEN_MAX || self.0.gzip.get().is_some()).then(|| self.gzip())
     }
 }
 

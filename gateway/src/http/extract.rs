@@ -119,6 +119,10 @@ pub(crate) fn read_json<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Problem>
     if bytes.trim_ascii_start().starts_with(b"[") {
         return Err(Problem::malformed("the body is a list, and should be an object"));
     }
+    // Keeping track of the path costs more than reading, so only a body that is refused is read again with it.
+    if let Ok(value) = serde_json::from_slice(bytes) {
+        return Ok(value);
+    }
     let mut deserializer = serde_json::Deserializer::from_slice(bytes);
     let value = serde_path_to_error::deserialize(&mut deserializer).map_err(|error| {
         let path = error.path().to_string();

@@ -4,7 +4,8 @@ use super::problem::Problem;
 use crate::ground::blocking::Heavy;
 use crate::ground::shared_body::{SharedBody, TaggedBody};
 use axum::body::Body;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
+use bytes::Bytes;
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use vestibule_api::media::Media;
 
@@ -30,9 +31,22 @@ impl SharedBody {
         content_type: &'static str,
         cache_control: &'static str,
     ) -> Result<Response, Problem> {
-        let gzip = self.gzip_for(takes_gzip(headers), heavy).await?;
+        Ok(self.response(self.gzip_for(takes_gzip(headers), heavy).await?, content_type, cache_control))
+    }
+
+    /// The same, if that needs no waiting.
+    pub(crate) fn answer_at_hand(
+        &self,
+        headers: &HeaderMap,
+        content_type: &'static str,
+        cache_control: &'static str,
+    ) -> Option<Response> {
+        Some(self.response(self.gzip_at_hand(takes_gzip(headers))?, content_type, cache_control))
+    }
+
+    fn response(&self, gzip: Option<Bytes>, content_type: &'static str, cache_control: &'static str) -> Response {
         let is_gzip = gzip.is_some();
-        let mut response = (StatusCode::OK, gzip.unwrap_or_else(|| self.plain().clone())).into_response();
+        let mut response = Response::new(Body::from(gzip.unwrap_or_else(|| self.plain().clone())));
         let answered = response.headers_mut();
         let mut set = |name: HeaderName, value: &'static str| answered.insert(name, HeaderValue::from_static(value));
         set(header::CONTENT_TYPE, content_type);
@@ -41,7 +55,7 @@ impl SharedBody {
         if is_gzip {
             set(header::CONTENT_ENCODING, "gzip");
         }
-        Ok(response)
+        response
     }
 }
 

@@ -23,6 +23,7 @@ use cookie::{Cookie, SameSite};
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue, header};
 use std::collections::BTreeMap;
+use std::convert::Infallible;
 use std::str::FromStr;
 use std::sync::Arc;
 use vestibule_api::Code;
@@ -58,11 +59,13 @@ impl Session {
     pub(crate) fn read(headers: &HeaderMap, site: &Site) -> Self {
         let mut session = Self::default();
         for (name, value) in cookies(headers) {
-            let Some(name) = own_name(&name, site) else { continue };
+            let Some(name) = own_name(name, site) else { continue };
             let place = name.strip_prefix("place-").map(ShowtimeId::from_str);
             match place {
-                None if name == "session" => session.own = Some(value),
-                Some(Ok(showtime)) if session.places.len() < PLACES_MAX => session.places.push((showtime, value)),
+                None if name == "session" => session.own = Some(value.to_owned()),
+                Some(Ok(showtime)) if session.places.len() < PLACES_MAX => {
+                    session.places.push((showtime, value.to_owned()))
+                }
                 _ => {}
             }
         }
@@ -240,7 +243,7 @@ pub(crate) fn must_be_ours(site: &Site, headers: &HeaderMap) -> Result<(), Probl
 
 /// The cookie with an access token of `user`, who is a guest.
 pub(crate) async fn guest_cookie(desk: &Desk, user: UserId) -> Result<HeaderValue, Problem> {
-    let token = desk.tokens.access_for(SESSION_SECS, user, Role::Guest, None).await?;
+    let token = desk.tokens.guest_cookie(SESSION_SECS, user).await?;
     set_cookie("session", &token, SESSION_SECS, &desk.site())
 }
 
@@ -278,11 +281,22 @@ pub(crate) fn code_cookie(desk: &Desk, showtime: ShowtimeId, code: &str, ends_at
 
 /// The codes that a browser has, by showtime.
 pub(crate) fn kept_codes(headers: &HeaderMap, site: &Site) -> BTreeMap<ShowtimeId, String> {
-    let read = |(name, value): (String, String)| {
-        let showtime = own_name(&name, site)?.strip_prefix("code-")?.parse().ok()?;
+    let read = |(name, value): (&str, &str)| {
+        let showtime = own_name(name, site)?.strip_prefix("code-")?.parse().ok()?;
         Some((showtime, String::from_utf8(BASE64_URL_SAFE_NO_PAD.decode(value).ok()?).ok()?))
     };
     cookies(headers).filter_map(read).take(PLACES_MAX).collect()
+}
+
+/// The same for a handler, which would otherwise need a copy of all headers.
+pub(crate) struct KeptCodes(pub(crate) BTreeMap<ShowtimeId, String>);
+
+impl FromRequestParts<Arc<Desk>> for KeptCodes {
+    type Rejection = Infallible;
+
+    async fn from_request_parts(parts: &mut Parts, desk: &Arc<Desk>) -> Result<Self, Infallible> {
+        Ok(Self(kept_codes(&parts.headers, &desk.site())))
+    }
 }
 
 /// The showtimes for which a browser waits, the newest first.
@@ -332,7 +346,7 @@ fn cookie_of(
 
 /// The value of one of our cookies.
 pub(crate) fn cookie(headers: &HeaderMap, name: &str, site: &Site) -> Option<String> {
-    cookies(headers).find(|(full, _)| own_name(full, site) == Some(name)).map(|(_, value)| value)
+    cookies(headers).find(|(full, _)| own_name(full, site) == Some(name)).map(|(_, value)| value.to_owned())
 }
 
 /// A cookie's name without the prefix; `None` if it lacks the prefix that our address requires.
@@ -340,8 +354,8 @@ fn own_name<'a>(name: &'a str, site: &Site) -> Option<&'a str> {
     if site.is_https() { name.strip_prefix("__Host-") } else { Some(name) }
 }
 
-fn cookies(headers: &HeaderMap) -> impl Iterator<Item = (String, String)> + '_ {
+fn cookies(headers: &HeaderMap) -> impl Iterator<Item = (&str, &str)> {
     let values = headers.get_all(header::COOKIE).iter().filter_map(|value| value.to_str().ok());
     let cookies = values.flat_map(Cookie::split_parse).filter_map(Result::ok);
-    cookies.map(|cookie| (cookie.name().to_owned(), cookie.value().to_owned()))
+    cookies.filter_map(|cookie| cookie.name_raw().zip(cookie.value_raw()))
 }

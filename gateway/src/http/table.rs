@@ -25,7 +25,7 @@ macro_rules! table {
         }),+];
 
         pub(crate) fn $router(desk: &std::sync::Arc<$crate::desk::Desk>) -> axum::Router<std::sync::Arc<$crate::desk::Desk>> {
-            axum::Router::new()$(.route($path, $crate::http::table::guarded(
+            axum::Router::new()$(.route(concat!($base, $path), $crate::http::table::guarded(
                 desk,
                 vestibule_api::rights::Who::$who,
                 axum::routing::on(axum::routing::MethodFilter::$method, $handler),

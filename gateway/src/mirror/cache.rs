@@ -89,10 +89,15 @@ impl Mirror {
         Ok(showtime)
     }
 
+    /// The same, if it is in memory. Its billing may be old.
+    pub(crate) fn showtime_at_hand(&self, id: ShowtimeId) -> Option<Arc<Showtime>> {
+        self.showtimes.lock().get(&id).cloned()
+    }
+
     /// A showtime that is in memory. Fails if it did not exist a moment ago.
     fn known_showtime(&self, id: ShowtimeId) -> Result<Option<Arc<Showtime>>, Fault> {
-        if let Some(showtime) = self.showtimes.lock().get(&id) {
-            return Ok(Some(Arc::clone(showtime)));
+        if let Some(showtime) = self.showtime_at_hand(id) {
+            return Ok(Some(showtime));
         }
         if self.absent.lock().get(&id).is_some_and(|since| since.elapsed() < ABSENT_AGE_MAX) {
             return Err(no_such_showtime());

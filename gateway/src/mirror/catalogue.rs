@@ -11,20 +11,23 @@
 //! is; while there is none, it asks the directory.
 
 use crate::ground::fault::Fault;
+use crate::ground::shared_body::SharedBody;
 use crate::ground::zones;
 use jiff::civil::Date;
+use lru::LruCache;
 use parking_lot::{Mutex, RwLock};
 use std::collections::{BTreeMap, BTreeSet};
+use std::num::NonZeroUsize;
 use std::ops::Bound;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
-use tokio::sync::{Semaphore, watch};
+use tokio::sync::{OnceCell, Semaphore, watch};
 use tokio::time::Instant;
 use vestibule_api::bodies::catalogue::SEARCH_LEN_MAX;
 use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{
     CatalogueEvent, CataloguePart, DirectoryQuery, EventEntry, EventFilter, EventId, EventText, Millis, Sequence,
-    Timestamp, Wanted,
+    Timestamp, Wanted, codec,
 };
 
 /// From this age on, the copy is brought up to date before a search.
@@ -44,6 +47,10 @@ const OVERHEAD: usize = 400;
 /// How many events a search looks at before other requests have their turn: less than a millisecond of work.
 const EVENTS_A_LOOK: usize = 1_000;
 
+/// How many searches are remembered with what they found, and the longest list that is.
+const SEARCHES_MAX: NonZeroUsize = NonZeroUsize::new(64).expect("it is not 0");
+const REMEMBERED_LEN_MAX: u32 = 50;
+
 /// The most cities or categories that are offered as a list.
 const FACETS_MAX: usize = 100;
 
@@ -62,6 +69,18 @@ struct Inner {
     ended: watch::Sender<()>,
     /// Long searches take turns, so that they use one processor at most.
     turns: Semaphore,
+    /// All who ask the same of the same copy share one search.
+    searches: Mutex<LruCache<Question, Arc<OnceCell<EventsFound>>>>,
+}
+
+/// All on which the result of a search depends.
+#[derive(PartialEq, Eq, Hash)]
+struct Question {
+    filter: Vec<u8>,
+    days: [Option<Date>; 2],
+    next_after_secs: Option<u64>,
+    /// The history and the sequence of the copy.
+    version: (u64, Sequence),
 }
 
 /// Whether a task reads from the directory now, and the earliest time for the next one.
@@ -124,9 +143,11 @@ impl Calendar {
 type Rank = (Timestamp, EventId);
 
 /// Events that were found.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct EventsFound {
-    pub(crate) events: Vec<EventEntry>,
+    pub(crate) events: Arc<[EventEntry]>,
+    /// The list as JSON, once somebody has made it.
+    pub(crate) json: Arc<OnceLock<SharedBody>>,
     /// The event after which the next page begins.
     pub(crate) next: Option<EventId>,
     /// How old this is: zero if the directory itself has answered.
@@ -148,7 +169,8 @@ struct Search<'a> {
 impl Catalogue {
     pub(crate) fn new(cluster: ClusterCalls) -> Self {
         let (copy, reading, ended) = (RwLock::default(), Mutex::default(), watch::Sender::new(()));
-        Self(Arc::new(Inner { cluster, copy, reading, ended, turns: Semaphore::new(1) }))
+        let searches = Mutex::new(LruCache::new(SEARCHES_MAX));
+        Self(Arc::new(Inner { cluster, copy, reading, ended, turns: Semaphore::new(1), searches }))
     }
 
     /// Searches the copy. `None` if there is none, or if it lacks a change that was made through this gateway.
@@ -159,6 +181,22 @@ impl Catalogue {
                 break;
             }
         }
+        if filter.limit > REMEMBERED_LEN_MAX {
+            return self.search(filter, calendar).await;
+        }
+        let (version, age) = {
+            let copy = self.0.copy.read();
+            let copy = copy.as_ref().filter(|copy| copy.index >= self.0.cluster.directory_index())?;
+            ((copy.history, copy.sequence), copy.read_at.elapsed())
+        };
+        let next_after_secs = calendar.next_after.map(|now| now.0 / 1_000);
+        let question = Question { filter: codec::encode(filter), days: calendar.days, next_after_secs, version };
+        let shared = Arc::clone(self.0.searches.lock().get_or_insert(question, Arc::default));
+        let found = shared.get_or_try_init(|| async { self.search(filter, calendar).await.ok_or(()) }).await.ok()?;
+        Some(EventsFound { age, ..found.clone() })
+    }
+
+    async fn search(&self, filter: &EventFilter, calendar: Calendar) -> Option<EventsFound> {
         let (after, best) = (filter.after.filter(|_| calendar.next_after.is_none()), BTreeSet::new());
         let mut search =
             Search { filter, calendar, wanted: Wanted::new(filter), after, best, found: EventsFound::default() };

@@ -5,7 +5,7 @@
 //! `layout`: a venue's seats and their names. `showtime`: one showtime, with its `seats` and the `rooms` of its streams. `feed`:
 //! follows the `events` of a group. `cache`: all showtimes and layouts. `catalogue`: the list of events, for searches.
 //! `playbill`: single events, for pages, with `glances` at their showtimes and their `pictures`. `showtime::amended`: what changes
-//! about a showtime while it sells.
+//! about a showtime while it sells. `pages`: those that are the same for everybody.
 
 mod cache;
 mod catalogue;
@@ -15,6 +15,7 @@ mod glances;
 mod holders;
 mod layout;
 mod own_writes;
+mod pages;
 mod pictures;
 mod playbill;
 mod rooms;
@@ -26,6 +27,7 @@ pub(crate) use catalogue::{Calendar, Catalogue, EventsFound, check_search};
 pub(crate) use glances::Glances;
 pub(crate) use layout::Layout;
 pub(crate) use own_writes::Fact;
+pub(crate) use pages::{PageBody, PreparedPages};
 pub(crate) use pictures::{PictureName, Pictures, Shown};
 pub(crate) use playbill::{OnTheBill, Playbill, read_event};
 pub(crate) use rooms::StatusEvent;

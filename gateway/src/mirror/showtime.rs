@@ -181,6 +181,14 @@ impl Showtime {
         }
     }
 
+    /// The body of the public status, if that is not due to be read again.
+    pub(crate) fn status_at_hand(&self) -> Option<SharedBody> {
+        let index_min = *self.index_min.lock();
+        let status = self.status.lock();
+        let is_fresh = |it: &&Status| it.index >= index_min && it.fetched_at.elapsed() < self.config.status_age_max;
+        status.as_ref().filter(is_fresh).map(|status| status.body.clone())
+    }
+
     /// The status as of now.
     pub(crate) async fn status_now(&self) -> Result<Status, Fault> {
         let query = ShardQuery::Showtime(self.id());

@@ -10,6 +10,7 @@ use crate::http::negotiation::takes_gzip;
 use crate::http::problem::{Problem, SILENT_SECONDS};
 use crate::http::session::{Session, must_be_ours};
 use crate::http::{language, session};
+use crate::mirror::PageBody;
 use crate::tokens::Caller;
 use axum::extract::{FromRequestParts, RawPathParams};
 use axum::response::{IntoResponse, Response};
@@ -257,14 +258,17 @@ impl Visit {
             // It may have ten thousand rows, and would hold up other requests.
             View::GuestList(_) => {
                 let view = view.clone();
-                self.desk.file_work.run(move || vestibule_web::render_with(&view, &frame, &self.details)).await?
+                let render = move || vestibule_web::render_with(&view, &frame, &self.details).map(PageBody::Own);
+                self.desk.file_work.run(render).await?
             }
-            view => vestibule_web::render_with(view, &frame, &self.details),
+            view => self.desk.pages.render(view, frame, &self.details),
         };
-        let body = SharedBody::new(page.map_err(Problem::internal)?);
-        // Only the page of the seats is long. Other pages are short, and some contain secrets, which the compressed
-        // length could reveal.
-        let takes_gzip = self.takes_gzip && matches!(view, View::Seats(_));
+        // Of a visitor's own pages only that of the seats is long. The others are short, and some contain secrets, which
+        // the compressed length could reveal.
+        let (body, takes_gzip) = match page.map_err(Problem::internal)? {
+            PageBody::Public(body) => (body, self.takes_gzip),
+            PageBody::Own(page) => (SharedBody::new(page), self.takes_gzip && matches!(view, View::Seats(_))),
+        };
         let gzip = body.gzip_for(takes_gzip, &self.desk.heavy).await?;
         let is_gzip = gzip.is_some();
         let mut response = html(status, gzip.unwrap_or_else(|| body.plain().clone()), site.is_https());

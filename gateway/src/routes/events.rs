@@ -2,6 +2,7 @@
 
 use crate::desk::{Desk, EventChange};
 use crate::ground::idempotency::IdempotencyKey;
+use crate::ground::shared_body::SharedBody;
 use crate::http::answers::{json, replayed};
 use crate::http::etag::{expected_version, with_version};
 use crate::http::extract::{Body, Id, NoBody, Query};
@@ -16,6 +17,7 @@ use std::sync::Arc;
 use vestibule_api::bodies::catalogue::{
     EventBody, EventInput, EventList, EventPatch, EventWithShowtimes, MadeEvent, ShowtimeOfEvent,
 };
+use vestibule_api::media::Media;
 use vestibule_api::time::{Time, day_begins, day_ends};
 use vestibule_engine::{EventFilter, EventId};
 
@@ -67,7 +69,7 @@ pub(super) async fn delete(
 }
 
 /// `GET /events`
-pub(super) async fn list(State(desk): State<Arc<Desk>>, query: Query) -> Result<Response, Problem> {
+pub(super) async fn list(State(desk): State<Arc<Desk>>, query: Query, headers: HeaderMap) -> Result<Response, Problem> {
     let limit = query.parsed("limit")?.unwrap_or(50);
     let text = |name: &str| query.text(name).filter(|text| !text.trim().is_empty()).map(str::to_owned);
     let filter = EventFilter {
@@ -86,9 +88,17 @@ pub(super) async fn list(State(desk): State<Arc<Desk>>, query: Query) -> Result<
         Some(_) => return Err(Problem::malformed("order: made or next").with("field", "order")),
     };
     let calendar = Calendar::new([query.text("from"), query.text("to")], next_after);
-    let EventsFound { events, next, age } = desk.see_programme(filter, calendar).await?;
-    let items = events.iter().map(EventBody::new).collect();
-    let mut response = json(StatusCode::OK, &EventList { items, next_cursor: next.map(|next| next.to_string()) })?;
+    let EventsFound { events, json, next, age } = desk.see_programme(filter, calendar).await?;
+    let body = match json.get() {
+        Some(body) => body,
+        None => {
+            let items = events.iter().map(EventBody::new).collect();
+            let list = serde_json::to_vec(&EventList { items, next_cursor: next.map(|next| next.to_string()) });
+            let body = SharedBody::new(list.map_err(Problem::internal)?);
+            json.get_or_init(|| body)
+        }
+    };
+    let mut response = body.answer(&headers, &desk.heavy, Media::Json, "no-store").await?;
     if age.as_secs() > 0 {
         response.headers_mut().insert(header::AGE, HeaderValue::from(age.as_secs()));
     }

@@ -5,11 +5,11 @@ use crate::ground::idempotency::IdempotencyKey;
 use crate::http::answers::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::problem::Problem;
-use crate::http::session::{kept_codes, seen_cookie};
+use crate::http::session::{KeptCodes, seen_cookie};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use http::{HeaderMap, StatusCode, header};
+use http::{StatusCode, header};
 use std::sync::Arc;
 use vestibule_api::bodies::holds::{ChangeInput, HoldBody, HoldInput};
 use vestibule_engine::{BestSeats, GroupId, HoldId, ShowtimeId};
@@ -20,12 +20,12 @@ pub(super) async fn create(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
-    headers: HeaderMap,
+    KeptCodes(codes): KeptCodes,
     Body(mut input): Body<HoldInput>,
 ) -> Result<Response, Problem> {
     let channel = match (input.channel.take(), input.code.take()) {
         // The script of a page sends neither: the browser has the code in a cookie.
-        (None, None) if caller.by_cookie => desk.channel_kept(id, kept_codes(&headers, &desk.site()).get(&id)).await?,
+        (None, None) if caller.by_cookie => desk.channel_kept(id, codes.get(&id)).await?,
         (channel, code) => desk.channel(caller, id, channel, code.as_deref()).await?,
     };
     let done = desk.hold_seats(caller, id, wanted(input)?, channel, &key).await?;

@@ -23,6 +23,8 @@ mod showtimes;
 mod steering;
 mod venues;
 
+pub(crate) use queue::status_at_hand;
+
 use crate::desk::{Desk, Steering};
 use crate::ground::shared_body::TaggedBody;
 use crate::http::problem::Problem;

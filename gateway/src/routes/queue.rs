@@ -18,6 +18,8 @@ use vestibule_api::media::Media;
 use vestibule_api::time::Time;
 use vestibule_engine::{ShowtimeId, TicketId, Timestamp};
 
+const FOR_A_SECOND: &str = "public, max-age=1";
+
 /// `GET /showtimes/{id}/queue`: the same bytes for everybody.
 pub(super) async fn status(
     State(desk): State<Arc<Desk>>,
@@ -25,7 +27,12 @@ pub(super) async fn status(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let status = desk.mirror.showtime(id).await?.status().await?;
-    Ok(aged(status.body.answer(&headers, &desk.heavy, Media::Json, "public, max-age=1").await?, &status))
+    Ok(aged(status.body.answer(&headers, &desk.heavy, Media::Json, FOR_A_SECOND).await?, &status))
+}
+
+/// The same, if nothing has to be waited for.
+pub(crate) fn status_at_hand(desk: &Desk, id: ShowtimeId, headers: &HeaderMap) -> Option<Response> {
+    desk.mirror.showtime_at_hand(id)?.status_at_hand()?.answer_at_hand(headers, Media::Json.name(), FOR_A_SECOND)
 }
 
 /// `POST /showtimes/{id}/queue/entries`
@@ -120,7 +127,7 @@ pub(super) async fn link(
 pub(super) async fn draw(State(desk): State<Arc<Desk>>, Id(id): Id<ShowtimeId>) -> Result<Response, Problem> {
     let showtime = desk.mirror.showtime(id).await?;
     let body = serde_json::to_vec(&DrawBody::from(desk.see_draw(&showtime).await?)).map_err(Problem::internal)?;
-    Ok(json_bytes(StatusCode::OK, body.into(), HeaderValue::from_static("public, max-age=1")))
+    Ok(json_bytes(StatusCode::OK, body.into(), HeaderValue::from_static(FOR_A_SECOND)))
 }
 
 /// `GET /showtimes/{id}/queue/entries/{ticketId}/receipt`

@@ -3,8 +3,7 @@
 use super::caller::{Caller, Grant};
 use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, SIGNED_IN, TICKET, mark};
 use super::ring::{KeyRing, make_keys};
-use super::verify::verify;
-use super::verify::{LIFE_SECS_MAX, Verified};
+use super::verify::{LIFE_SECS_MAX, TOKEN_LEN_MAX, Verified, believe, verify};
 use crate::ground::blocking::Heavy;
 use crate::ground::config::GatewayConfig;
 use crate::ground::fault::{Fault, TokenFault};
@@ -18,14 +17,16 @@ use vestibule_api::hex::hex;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryCommand, DirectoryQuery, OrganisationId, Outcome, PutTokenKeys, RequestId, Role,
-    ShowtimeId, TicketId, TicketNumber, Timestamp, UserId,
+    DirectoryAnswer, DirectoryCommand, DirectoryQuery, KeyAlgorithm, OrganisationId, Outcome, PutTokenKeys, RequestId,
+    Role, Rules, ShowtimeId, TicketId, TicketNumber, Timestamp, UserId,
 };
 
 /// How long a ticket token is valid after the beginning of the show, in seconds.
 const AFTER_SHOW_SECS: u64 = 24 * 60 * 60;
 /// Keys older than this are refreshed in the background.
 const KEYS_AGE_MAX: Duration = Duration::from_secs(60);
+/// The same while cookies have to be signed with RSA: a new cluster reaches its level within seconds.
+const SLOW_KEYS_AGE_MAX: Duration = Duration::from_secs(5);
 /// An unknown `kid` causes a refresh of the keys at most this often.
 const RELOAD_PAUSE: Duration = Duration::from_secs(2);
 
@@ -39,6 +40,8 @@ pub(crate) struct Tokens {
     /// By when the keys were loaded that are out of date.
     loading: Flights<Option<Instant>, Arc<KeyRing>>,
     refreshing: AtomicBool,
+    /// Whether every gateway accepts a cookie that is signed with Ed25519.
+    has_quick_cookies: AtomicBool,
     heavy: Heavy,
 }
 
@@ -76,6 +79,7 @@ impl Tokens {
             known: RwLock::new(None),
             loading: Flights::default(),
             refreshing: AtomicBool::new(false),
+            has_quick_cookies: AtomicBool::new(false),
             heavy,
         }
     }
@@ -86,7 +90,8 @@ impl Tokens {
         let Some(known) = known else {
             return self.load(None).await;
         };
-        if known.loaded_at.elapsed() > KEYS_AGE_MAX && !self.refreshing.swap(true, Ordering::AcqRel) {
+        let age_max = if self.has_quick_cookies.load(Ordering::Relaxed) { KEYS_AGE_MAX } else { SLOW_KEYS_AGE_MAX };
+        if known.loaded_at.elapsed() > age_max && !self.refreshing.swap(true, Ordering::AcqRel) {
             let tokens = Arc::clone(self);
             tokio::spawn(async move {
                 if let Err(fault) = tokens.load(Some(known.loaded_at)).await {
@@ -137,7 +142,17 @@ impl Tokens {
                 other => return Err(Fault::internal(format!("installing token keys gave {other:?}"))),
             };
         }
-        let ring = Arc::new(KeyRing::new(&keys).map_err(Fault::internal)?);
+        // A level is never lowered. Without an answer, cookies are signed as before.
+        if !self.has_quick_cookies.load(Ordering::Relaxed)
+            && let Ok(Some(level)) = self.cluster.level().await
+        {
+            self.has_quick_cookies.store(Rules::at(level).signs_cookies_with_ed25519, Ordering::Relaxed);
+        }
+        let known = self.known.read().as_ref().map(|known| Arc::clone(&known.ring));
+        let ring = match known.filter(|ring| ring.is_of(&keys)) {
+            Some(ring) => ring,
+            None => Arc::new(KeyRing::new(&keys).map_err(Fault::internal)?),
+        };
         *self.known.write() = Some(LoadedKeys { ring: Arc::clone(&ring), loaded_at: Instant::now() });
         Ok(ring)
     }
@@ -180,7 +195,14 @@ impl Tokens {
     }
 
     fn check(&self, ring: &KeyRing, token: &str) -> Result<Verified, TokenFault> {
-        let verified = verify(token, ring, &self.config.issuer, self.clock.now(), self.config.token_leeway)?;
+        let (now, leeway) = (self.clock.now(), self.config.token_leeway);
+        let known = if token.len() > TOKEN_LEN_MAX { None } else { ring.believed.get(token, now, leeway) };
+        let verified = match known {
+            Some(verified) => verified,
+            None => {
+                verify(token, ring, &self.config.issuer, now, leeway).inspect(|it| ring.believed.put(token, *it))?
+            }
+        };
         // Guests may be allowed on other gateways, or may have been allowed earlier.
         if verified.caller.is_guest && !self.config.guests {
             return Err(TokenFault::Guest);
@@ -196,18 +218,28 @@ impl Tokens {
         organisation: Option<OrganisationId>,
     ) -> Result<(String, u64), Fault> {
         let lives_secs = self.config.access_ttl.as_secs();
-        Ok((self.access_for(lives_secs, user, role, organisation).await?, lives_secs))
+        Ok((self.sign_access(self.access_claims(lives_secs, user, role, organisation)).await?, lives_secs))
     }
 
-    /// An access token with this lifetime in seconds.
-    pub(crate) async fn access_for(
-        self: &Arc<Self>,
-        lives_secs: u64,
-        user: UserId,
-        role: Role,
-        organisation: Option<OrganisationId>,
-    ) -> Result<String, Fault> {
-        self.sign_access(self.access_claims(lives_secs, user, role, organisation)).await
+    /// The access token for the cookie of a guest, with this lifetime in seconds. Programs never see it, and may count on
+    /// RS256 in all others.
+    pub(crate) async fn guest_cookie(self: &Arc<Self>, lives_secs: u64, user: UserId) -> Result<String, Fault> {
+        let (ring, claims) = (self.ring().await?, self.access_claims(lives_secs, user, Role::Guest, None));
+        if self.has_quick_cookies.load(Ordering::Relaxed) {
+            self.sign_quickly(&ring, &claims)
+        } else {
+            self.sign_access(claims).await
+        }
+    }
+
+    /// Signs with Ed25519. The token is remembered, since it usually comes back with the next request.
+    fn sign_quickly(&self, ring: &KeyRing, claims: &Claims) -> Result<String, Fault> {
+        let token = ring.sign_ticket(claims).map_err(Fault::internal)?;
+        let GatewayConfig { issuer, token_leeway, .. } = &*self.config;
+        if let Ok(verified) = believe(claims, KeyAlgorithm::Ed25519, issuer, self.clock.now(), *token_leeway) {
+            ring.believed.put(&token, verified);
+        }
+        Ok(token)
     }
 
     fn access_claims(&self, lives_secs: u64, user: UserId, role: Role, organisation: Option<OrganisationId>) -> Claims {
@@ -317,7 +349,7 @@ impl Tokens {
     ) -> Result<String, Fault> {
         claims.showtime = Some(showtime.to_string());
         claims.ticket = Some(number.0);
-        self.ring().await?.sign_ticket(&claims).map_err(Fault::internal)
+        self.sign_quickly(&*self.ring().await?, &claims)
     }
 
     fn claims(&self, audience: &str, user: UserId, mark: &str, exp: u64) -> Claims {

@@ -9,13 +9,17 @@
 //! | admission | `vestibule:admission` | EdDSA     | this ticket was admitted, until `exp` |
 //! | place     | `vestibule:place`     | EdDSA     | a place on another device: it opens place, holds and orders of one showtime |
 //!
+//! The cookie of a guest has an access token too, signed with EdDSA: a crowd needs them all at once.
+//!
 //! There are also codes that open a channel (`vestibule:channel`). They are short, since people type them.
 //!
 //! Tokens only open the gateway's routes. Whether a buyer is admitted is decided by the state machine.
 //!
 //! `caller`: who asks, and what they may do. `claims`: what stands in a token. `ring`: the keys. `verify`: checks a token.
+//! `believed`: those that were checked before.
 //! `issuer`: loads the keys, and makes tokens. `place_codes`: short links to a place in a queue.
 
+mod believed;
 mod caller;
 mod claims;
 mod codes;

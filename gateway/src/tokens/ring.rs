@@ -1,5 +1,6 @@
 //! The token keys: made once for the whole cluster, stored in the directory, used to sign and to check.
 
+use super::believed::Believed;
 use super::claims::{CHANNEL, Claims};
 use aws_lc_rs::encoding::{AsDer, Pkcs8V1Der};
 use aws_lc_rs::hmac::{self, HMAC_SHA256};
@@ -53,6 +54,10 @@ pub(crate) struct KeyRing {
     /// For codes that open a channel, the newest first.
     pub(super) codes: Vec<hmac::Key>,
     jwks: String,
+    /// What it was made from.
+    keys: Vec<TokenKey>,
+    /// Tokens that these keys have signed. When the keys change, so does the ring, and all tokens are checked again.
+    pub(super) believed: Believed,
 }
 
 /// The key that checks tokens with one `kid`. It has exactly one algorithm.
@@ -150,7 +155,13 @@ impl KeyRing {
             ed: ed.ok_or_else(|| missing("Ed25519"))?,
             codes: codes.into_iter().map(key_of).collect(),
             jwks: json!({"keys": jwks}).to_string(),
+            keys: keys.to_vec(),
+            believed: Believed::default(),
         })
+    }
+
+    pub(super) fn is_of(&self, keys: &[TokenKey]) -> bool {
+        self.keys == keys
     }
 
     /// The public key with this `kid`.
@@ -177,7 +188,7 @@ impl KeyRing {
         Ok(message)
     }
 
-    /// Signs the claims of a ticket or admission token, EdDSA. Takes ten microseconds.
+    /// Signs the claims of any other token, EdDSA. Takes ten microseconds.
     pub(crate) fn sign_ticket(&self, claims: &Claims) -> Result<String, KeyError> {
         let mut message = self.ed.message(claims)?;
         let signature = self.ed.pair.try_sign(message.as_bytes()).map_err(|error| KeyError(error.to_string()))?;

@@ -7,11 +7,12 @@ use crate::ground::fault::TokenFault;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use serde::Deserialize;
+use std::ops::Range;
 use std::time::Duration;
 use vestibule_engine::{KeyAlgorithm, Role, TicketNumber, Timestamp};
 
 /// Longer tokens are refused, in bytes.
-const TOKEN_LEN_MAX: usize = 4_096;
+pub(super) const TOKEN_LEN_MAX: usize = 4_096;
 /// The longest lifetime of a token, in seconds: 400 days.
 pub(super) const LIFE_SECS_MAX: u64 = 400 * 24 * 60 * 60;
 
@@ -32,11 +33,18 @@ struct Header {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Verified {
     pub(crate) caller: Caller,
-    /// In seconds since 1970, as `expires_at`.
+    /// In seconds since 1970, as the next two.
     pub(crate) issued_at: u64,
+    pub(crate) begins_at: u64,
     pub(crate) expires_at: u64,
     /// When its owner signed in by a link, if they did.
     pub(crate) signed_in_at: Option<u64>,
+}
+
+impl Verified {
+    pub(super) fn check_time(&self, now: Timestamp, leeway: Duration) -> Result<(), TokenFault> {
+        check_time(self.begins_at..self.expires_at, now, leeway)
+    }
 }
 
 /// Checks a token at `now`, in the time of our clock.
@@ -73,23 +81,39 @@ pub(crate) fn verify(
         Ok(false) | Err(_) => return Err(TokenFault::BadSignature),
     }
 
-    let claims: Claims = part(claims)?;
-    let (now, leeway) = (now.0 / 1_000, leeway.as_secs());
+    believe(&part(claims)?, key.algorithm, issuer, now, leeway)
+}
+
+/// Checks claims that were signed with a key of ours.
+pub(super) fn believe(
+    claims: &Claims,
+    algorithm: KeyAlgorithm,
+    issuer: &str,
+    now: Timestamp,
+    leeway: Duration,
+) -> Result<Verified, TokenFault> {
     if claims.iss != issuer {
         return Err(TokenFault::WrongAudience);
     }
     if claims.exp.saturating_sub(claims.iat) > LIFE_SECS_MAX || claims.jti.is_empty() {
         return Err(TokenFault::Malformed);
     }
-    if claims.nbf.max(claims.iat) > now.saturating_add(leeway.max(EARLY_SECS_MAX)) {
+    let begins_at = claims.nbf.max(claims.iat);
+    check_time(begins_at..claims.exp, now, leeway)?;
+    let caller = grant(claims, algorithm)?;
+    let signed_in_at = claims.jti.strip_prefix(SIGNED_IN).and_then(|rest| rest.split('-').next()?.parse().ok());
+    Ok(Verified { caller, issued_at: claims.iat, begins_at, expires_at: claims.exp, signed_in_at })
+}
+
+fn check_time(life: Range<u64>, now: Timestamp, leeway: Duration) -> Result<(), TokenFault> {
+    let (now, leeway) = (now.0 / 1_000, leeway.as_secs());
+    if life.start > now.saturating_add(leeway.max(EARLY_SECS_MAX)) {
         return Err(TokenFault::NotYet);
     }
-    if claims.exp.saturating_add(leeway) <= now {
+    if life.end.saturating_add(leeway) <= now {
         return Err(TokenFault::Expired);
     }
-    let caller = grant(&claims, key.algorithm)?;
-    let signed_in_at = claims.jti.strip_prefix(SIGNED_IN).and_then(|rest| rest.split('-').next()?.parse().ok());
-    Ok(Verified { caller, issued_at: claims.iat, expires_at: claims.exp, signed_in_at })
+    Ok(())
 }
 
 /// What the claims prove. They must be exactly those of their audience, and signed by its algorithm.
@@ -100,8 +124,9 @@ fn grant(claims: &Claims, algorithm: KeyAlgorithm) -> Result<Caller, TokenFault>
         let plain = claims.role.is_none() && claims.org.is_none();
         plain.then_some((showtime, TicketNumber(claims.ticket?)))
     };
+    let is_of_guest = claims.role.as_deref() == Some(Role::Guest.as_str()) && claims.org.is_none();
     let grant = match (claims.aud.as_str(), algorithm) {
-        (ACCESS, KeyAlgorithm::Rs256) => {
+        (ACCESS, algorithm) if algorithm == KeyAlgorithm::Rs256 || is_of_guest => {
             let role = claims.role.as_deref().and_then(role_named).ok_or(TokenFault::Malformed)?;
             let organisation = claims.org.as_ref().map(|org| org.parse()).transpose();
             let organisation = organisation.map_err(|_| TokenFault::Malformed)?;

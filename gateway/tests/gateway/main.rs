@@ -28,6 +28,7 @@ mod openapi;
 mod operators;
 mod organisers;
 mod pages;
+mod prepared;
 mod presence;
 mod reach;
 mod serve;

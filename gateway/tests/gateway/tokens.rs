@@ -1,6 +1,7 @@
 //! Invalid tokens, all of which must be refused; and the keys that all gateways share.
 
 use crate::support;
+use crate::support::browser::{Browser, ORIGIN};
 use crate::support::{START, World, keys};
 use aws_lc_rs::rsa::KeySize;
 use aws_lc_rs::signature::{
@@ -12,6 +13,8 @@ use http::StatusCode;
 use jsonwebtoken::{Algorithm, DecodingKey, Validation};
 use serde_json::{Value, json};
 use std::time::Duration;
+use vestibule_cluster::Cluster;
+use vestibule_engine::{Directory, DirectoryCommand, Envelope, GroupId, RotateTokenKey, TokenKey};
 use vestibule_gateway::GatewayConfig;
 
 const NOW: u64 = START / 1_000;
@@ -107,10 +110,15 @@ async fn tokens_that_must_be_refused() {
         let signature = rsa_sign(&rsa(), message.as_bytes(), true);
         add(&format!("alg {alg} over RS512"), signed(&message, &signature));
     }
-    // An access token signed with the key for tickets, under either name.
-    for (kid, alg) in [("ed-test", "EdDSA"), ("rs-test", "EdDSA"), ("ed-test", "RS256")] {
+    // An access token signed with the key for tickets, under either name. Under its own, only a guest's counts.
+    for (kid, alg, role) in [
+        ("ed-test", "EdDSA", "customer"),
+        ("ed-test", "EdDSA", "admin"),
+        ("rs-test", "EdDSA", "guest"),
+        ("ed-test", "RS256", "guest"),
+    ] {
         let header = json!({"alg": alg, "kid": kid, "typ": "JWT"}).to_string();
-        let message = message(&header, &plain);
+        let message = message(&header, &with(claims(), "role", Some(role.into())).to_string());
         add("an access token signed like a ticket", signed(&message, ed().sign(message.as_bytes()).as_ref()));
     }
     // Keys inside the token, or links to keys.
@@ -429,4 +437,63 @@ async fn a_guest_stays_the_same_through_a_retry_and_a_renewal() {
     world.jump(Duration::from_secs(11 * 3_600));
     world.post("/auth/guest/renew").token(&first).send().await.expect_problem(401, "token_expired");
     assert_eq!(ticket(&renewed).await, place);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_token_that_was_believed_ends_with_its_time_and_with_its_key() {
+    let world = World::new();
+    let path = format!("/showtimes/{}/queue/entries", world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await);
+    let (short, long) = (access(&header().to_string(), &claims().to_string()), world.guest().await);
+    for token in [&short, &long] {
+        world.post(&path).token(token).send().await.expect(StatusCode::CREATED);
+    }
+    world.jump(Duration::from_secs(604));
+    world.post(&path).token(&short).send().await.expect(StatusCode::OK);
+    world.jump(Duration::from_secs(1));
+    world.post(&path).token(&short).send().await.expect_problem(401, "token_expired");
+
+    let add = Some(TokenKey { kid: "rs-next".to_owned(), ..keys()[0].clone() });
+    let rotate = RotateTokenKey { expected_version: None, add, retire: Some("rs-test".to_owned()) };
+    let envelope = Envelope { request: None, command: DirectoryCommand::RotateTokenKey(rotate) };
+    let cluster: &dyn Cluster = &*world.cluster;
+    cluster
+        .propose::<Directory>(GroupId::DIRECTORY, &envelope, Duration::from_secs(1))
+        .await
+        .unwrap()
+        .0
+        .result
+        .unwrap();
+    read_keys_again(&world).await;
+    assert_eq!(world.post(&path).token(&long).send().await.status, StatusCode::UNAUTHORIZED);
+}
+
+/// Old keys are read again beside the first request that meets them.
+async fn read_keys_again(world: &World) {
+    world.pass(Duration::from_secs(61)).await;
+    world.guest().await;
+    world.pass(Duration::from_secs(1)).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn cookies_are_signed_with_ed25519_once_every_gateway_reads_them() {
+    let world = World::new().found_at(ORIGIN);
+    let showtime = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
+    let algorithm = |token: &str| jsonwebtoken::decode_header(token).unwrap().alg;
+    let new_cookie = async || {
+        let mut browser = Browser::new(&world);
+        browser.open(&format!("/showtimes/{showtime}")).await;
+        browser.submit(&format!("/showtimes/{showtime}/join"), &[]).await;
+        browser.cookies["__Host-session"].clone()
+    };
+    let before = new_cookie().await;
+    world.cluster.raise();
+    read_keys_again(&world).await;
+    let after = new_cookie().await;
+    assert_eq!([&before, &after].map(|token| algorithm(token)), [Algorithm::RS256, Algorithm::EdDSA]);
+    assert_eq!(algorithm(&world.guest().await), Algorithm::RS256, "programs may count on it");
+    // Both have their places, also at a gateway that has never seen them.
+    let other = world.another_gateway();
+    for token in [before, after] {
+        other.post(&format!("/showtimes/{showtime}/queue/entries")).token(&token).send().await.expect(StatusCode::OK);
+    }
 }

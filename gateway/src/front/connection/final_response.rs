@@ -6,9 +6,8 @@
 //!   response. So after a response that did not wait for the whole request, the rest of the request is read and
 //!   discarded, within limits: the rest of a head by [`FinalResponse`], of a body by [`DrainedBody`].
 
-use crate::desk::Desk;
+use crate::front::edge::Edge;
 use crate::front::head::head_too_large;
-use crate::front::request_id::fresh_id;
 use crate::http::problem::Problem;
 use bytes::Bytes;
 use http::StatusCode;
@@ -28,7 +27,7 @@ const REST_LEN_MAX: usize = 64 << 20;
 /// A connection that does what the module describes.
 pub(crate) struct FinalResponse<Io> {
     io: Io,
-    desk: Arc<Desk>,
+    edge: Arc<Edge>,
     /// The problem that replaces a bare refusal, and how much of it is written. After it the connection ends.
     problem: (Vec<u8>, usize),
     /// Set once our side has ended: until when the rest of the request is discarded.
@@ -37,14 +36,14 @@ pub(crate) struct FinalResponse<Io> {
 }
 
 impl<Io: AsyncRead + AsyncWrite + Unpin> FinalResponse<Io> {
-    pub(crate) fn new(io: Io, desk: Arc<Desk>) -> Self {
-        Self { io, desk, problem: (Vec::new(), 0), ended: None, discarded: 0 }
+    pub(super) fn new(io: Io, edge: Arc<Edge>) -> Self {
+        Self { io, edge, problem: (Vec::new(), 0), ended: None, discarded: 0 }
     }
 
     /// If hyper writes a bare refusal, takes it and prepares a problem in its place.
     fn replaces(&mut self, bytes: &[u8]) -> bool {
         let Some(status) = bare_refusal(bytes) else { return false };
-        self.problem = (full_response(&self.desk, status), 0);
+        self.problem = (full_response(&self.edge, status), 0);
         true
     }
 
@@ -78,8 +77,8 @@ fn problem(status: StatusCode) -> Problem {
 }
 
 /// The whole response, as it is sent.
-fn full_response(desk: &Desk, status: StatusCode) -> Vec<u8> {
-    let id = fresh_id(desk);
+fn full_response(edge: &Edge, status: StatusCode) -> Vec<u8> {
+    let id = edge.ids.fresh();
     let id = id.to_str().unwrap_or_default();
     let body = problem(status).body(id);
     let mut answer = Vec::with_capacity(body.len() + 256);
@@ -141,7 +140,7 @@ impl<Io: AsyncRead + AsyncWrite + Unpin> AsyncWrite for FinalResponse<Io> {
                 return Poll::Ready(Ok(()));
             }
         }
-        let patience = this.desk.config.body_timeout;
+        let patience = this.edge.desk.config.body_timeout;
         let end = this.ended.get_or_insert_with(|| Box::pin(sleep(patience)));
         let mut rest = [0; 16 << 10];
         while this.discarded < REST_LEN_MAX {

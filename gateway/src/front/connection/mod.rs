@@ -14,21 +14,21 @@ use axum::extract::ConnectInfo;
 use axum::serve::Listener;
 use final_response::{DrainedBody, FinalResponse};
 use first_bytes::FirstBytes;
-use futures::future::BoxFuture;
+use futures::future::{BoxFuture, Either, ready};
 use http::Request;
 use hyper::body::Incoming;
+use hyper::service::service_fn;
 use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
 use hyper_util::server::conn::auto::Builder;
 use hyper_util::server::graceful::GracefulShutdown;
-use hyper_util::service::TowerToHyperService;
 use listener::AnyListener;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
+use tokio::sync::Semaphore;
 use tokio::sync::oneshot;
-use tokio::sync::{Semaphore, watch};
 use tokio::task::JoinSet;
-use tower::ServiceExt;
+use tower::Service;
 use write_timeout::with_write_timeout;
 
 /// Requests at once on one HTTP/2 connection.
@@ -82,8 +82,8 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
         .max_pending_accept_reset_streams(STREAMS_MAX as usize)
         .keep_alive_interval(KEEP_ALIVE);
     let graceful = GracefulShutdown::new();
-    // Dropping `cut` ends the connections that are still open after `drain_timeout`.
-    let (cut, uncut) = watch::channel(());
+    // Dropping it ends the connections that are still open after `drain_timeout`.
+    let mut connections = JoinSet::new();
 
     loop {
         let permit = tokio::select! {
@@ -91,23 +91,27 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
             _ = &mut shutdown => break,
         };
         let Ok(permit) = permit else { break };
-        let (io, address) = tokio::select! {
+        let (io, peer) = tokio::select! {
             accepted = listener.next() => accepted,
             _ = &mut shutdown => break,
         };
-        let peer = address.map(ConnectInfo);
         let connection = Connection { _taken: Arc::new((gateway.desk.metrics.connected(), permit)) };
-        let carried = connection.clone();
         let io = FirstBytes::new(with_write_timeout(io, config.write_timeout));
         let has_come = io.flag();
-        let io = FinalResponse::new(io, Arc::clone(&gateway.desk));
-        let patience = config.body_timeout;
-        let service = router.clone().map_request(move |mut request: Request<Incoming>| {
+        let io = FinalResponse::new(io, Arc::clone(&gateway.edge));
+        let (edge, router, carried) = (Arc::clone(&gateway.edge), router.clone(), connection.clone());
+        let service = service_fn(move |mut request: Request<Incoming>| {
+            if let Some(response) = edge.at_once(&request, peer) {
+                return Either::Left(ready(Ok(response)));
+            }
             request.extensions_mut().insert(carried.clone());
             if let Some(peer) = peer {
-                request.extensions_mut().insert(peer);
+                request.extensions_mut().insert(ConnectInfo(peer));
             }
-            request.map(|body| axum::body::Body::new(DrainedBody::new(body, patience)))
+            // A router is always ready.
+            Either::Right(
+                router.clone().call(request.map(|body| DrainedBody::new(body, edge.desk.config.body_timeout))),
+            )
         });
         let head_timeout = config.head_timeout;
         let silent = async move {
@@ -117,17 +121,17 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
                 std::future::pending::<()>().await;
             }
         };
-        let served = builder.serve_connection_with_upgrades(TokioIo::new(io), TowerToHyperService::new(service));
+        let served = builder.serve_connection_with_upgrades(TokioIo::new(io), service);
         let served = graceful.watch(served.into_owned());
-        let mut uncut = uncut.clone();
-        tokio::spawn(async move {
+        while connections.try_join_next().is_some() {}
+        connections.spawn(async move {
             tokio::select! {
+                biased;
                 ended = served => {
                     if let Err(error) = ended {
                         tracing::debug!(error, "a connection ended with an error");
                     }
                 }
-                _ = uncut.changed() => {}
                 () = silent => tracing::debug!("a connection sent no request in time"),
             }
             drop(connection);
@@ -141,5 +145,5 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
     if tokio::time::timeout(config.drain_timeout, ended).await.is_err() {
         tracing::info!("requests were still under way when the gateway stopped");
     }
-    drop(cut);
+    drop(connections);
 }

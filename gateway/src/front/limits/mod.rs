@@ -56,16 +56,21 @@ impl Limits {
     }
 
     /// The address from which a request was sent. `None` if it is not known, or was named as a proxy.
-    fn sender(&self, request: &Request) -> Option<IpAddr> {
-        let ConnectInfo(peer) = request.extensions().get::<ConnectInfo<SocketAddr>>()?;
-        let sender = self.proxies.sender(peer.ip(), request.headers());
-        if sender.is_none() && !is_forwarded(request.headers()) {
+    fn sender(&self, peer: SocketAddr, headers: &HeaderMap) -> Option<IpAddr> {
+        let sender = self.proxies.sender(peer.ip(), headers);
+        if sender.is_none() && !is_forwarded(headers) {
             self.warn(|| {
                 let proxy = peer.ip();
                 tracing::warn!(%proxy, "a trusted proxy does not say for whom it asks: its requests are not limited");
             });
         }
         sender
+    }
+
+    /// Counts a request that changes nothing, and tells the quota in its answer. Counts nothing if there is none left.
+    pub(super) fn allows_read(&self, peer: Option<SocketAddr>, headers: &HeaderMap, answer: &mut HeaderMap) -> bool {
+        let Some(address) = peer.and_then(|peer| self.sender(peer, headers)) else { return true };
+        self.spent.take(address, 1).map(|left| self.tell(left, answer)).is_ok()
     }
 
     /// Warns once only: whoever sends the requests could fill the log.
@@ -80,6 +85,11 @@ impl Limits {
         headers.insert(RATE_LIMIT_POLICY, self.policy.clone());
         headers.insert(RATE_LIMIT, quota_header(format!("\"address\";a={left}")));
     }
+}
+
+/// The other end of the request's connection, if that has an address.
+pub(super) fn peer_of(request: &Request) -> Option<SocketAddr> {
+    request.extensions().get::<ConnectInfo<SocketAddr>>().map(|peer| peer.0)
 }
 
 fn quota_header(text: String) -> HeaderValue {
@@ -99,7 +109,8 @@ fn count_of(method: &Method, path: &str) -> u32 {
 pub(crate) async fn limit(desk: &Desk, limits: Option<&Limits>, request: Request, next: Next) -> Response {
     let Some(limits) = limits else { return next.run(request).await };
     let count = count_of(request.method(), request.uri().path());
-    let sender = if count == 0 { None } else { limits.sender(&request) };
+    let sender =
+        if count == 0 { None } else { peer_of(&request).and_then(|peer| limits.sender(peer, request.headers())) };
     let Some(address) = sender else { return next.run(request).await };
     let is_link = request.uri().path().starts_with(SHORT_LINKS);
     let may_guess = if is_link { limits.guessed.has_left(address) } else { Ok(()) };

@@ -1,0 +1,102 @@
+//! What a gateway makes once for many: it must be what each of them would have got alone.
+
+use crate::support::World;
+use crate::support::browser::{Browser, ORIGIN};
+use flate2::read::GzDecoder;
+use http::StatusCode;
+use serde_json::json;
+use std::collections::BTreeSet;
+use std::io::Read;
+use std::time::Duration;
+
+const OPEN: &str = "2026-11-20T09:00:00Z";
+
+#[tokio::test(start_paused = true)]
+async fn a_status_that_is_at_hand_is_answered_and_counted_like_one_that_had_to_be_read() {
+    let world = World::new();
+    let showtime = world.showtime(json!({"opensAt": OPEN})).await;
+    let (world, path) = (world.another_gateway(), format!("/showtimes/{showtime}/queue"));
+    let mut ids = BTreeSet::new();
+    for encoding in ["identity", "gzip"] {
+        world.pass(Duration::from_secs(5)).await;
+        let mut read = world.get(&path).header("accept-encoding", encoding).send().await;
+        let mut at_hand = world.get(&path).header("accept-encoding", encoding).send().await;
+        ids.extend([&mut read, &mut at_hand].map(|answer| answer.headers.remove("x-request-id").unwrap()));
+        assert_eq!((at_hand.status, at_hand.headers, at_hand.body), (StatusCode::OK, read.headers, read.body));
+    }
+    assert_eq!(ids.len(), 4, "each has an id of its own");
+    assert_eq!(world.get(&path).header("x-request-id", "mine").send().await.header("x-request-id"), "mine");
+    world.post(&path).send().await.expect_problem(405, "method_not_allowed");
+    let metrics = String::from_utf8(world.get("/metrics").send().await.body.to_vec()).unwrap();
+    let counted = r#"requests_total{method="GET",route="/api/v1/showtimes/{showtime}/queue",status="200"} 5"#;
+    assert!(metrics.contains(counted), "{metrics}");
+
+    // A change through this gateway shows at once.
+    let pause = world.post(&format!("{path}/pause")).token(&world.organizer().await).send().await;
+    assert!(pause.status.is_success());
+    assert_eq!(world.get(&path).send().await.json()["state"], "paused");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_status_that_is_at_hand_counts_against_the_limit_of_an_address() {
+    let world = World::new().limited(60, &[]);
+    let path = format!("/showtimes/{}/queue", world.showtime(json!({"opensAt": OPEN})).await);
+    for left in (0..60).rev() {
+        assert_eq!(
+            world.get(&path).from("203.0.113.9").send().await.header("ratelimit"),
+            format!(r#""address";a={left}"#)
+        );
+    }
+    world.get(&path).from("203.0.113.9").send().await.expect_problem(429, "too_many_requests");
+}
+
+#[tokio::test(start_paused = true)]
+async fn all_who_come_get_the_same_bytes_until_something_changes() {
+    let world = World::new().found_at(ORIGIN);
+    let showtime = world.showtime(json!({"opensAt": OPEN})).await;
+    let event =
+        world.get(&format!("/showtimes/{showtime}")).send().await.json()["eventId"].as_str().unwrap().to_owned();
+    let (organiser, page) = (world.organizer().await, format!("/events/{event}"));
+    for (path, title) in [("/", "First"), (&page, "Second"), ("/api/v1/events", "Third")] {
+        let ask = async |encoding| world.plain("GET", path).header("accept-encoding", encoding).send().await;
+        let change = json!({"title": title, "description": "Long enough to be compressed. ".repeat(30)});
+        let before = ask("identity").await;
+        world
+            .call("PATCH", &format!("/events/{event}"))
+            .token(&organiser)
+            .json(change)
+            .send()
+            .await
+            .expect(StatusCode::OK);
+        let (plain, gzip, again) = (ask("identity").await, ask("gzip").await, ask("gzip").await);
+        let says = |body: &[u8]| String::from_utf8_lossy(body).contains(title);
+        assert_eq!((says(&before.body), says(&plain.body)), (false, true), "{path}");
+        assert_eq!((gzip.header("content-encoding"), gzip.body.as_ptr()), ("gzip", again.body.as_ptr()), "{path}");
+        let mut unpacked = Vec::new();
+        GzDecoder::new(&gzip.body[..]).read_to_end(&mut unpacked).unwrap();
+        assert_eq!(unpacked, plain.body, "{path}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn two_who_got_the_same_page_are_two_people() {
+    let world = World::new().found_at(ORIGIN);
+    let showtime = world.showtime(json!({"opensAt": OPEN})).await;
+    let (path, join) = (format!("/showtimes/{showtime}"), format!("/showtimes/{showtime}/join"));
+    let (mut one, mut other) = (Browser::new(&world), Browser::new(&world));
+    one.open(&path).await;
+    other.open(&path).await;
+    assert_ne!(one.page.form(&join), other.page.form(&join));
+    // The key makes the guest, so the length of the page must not tell it.
+    let page = world.plain("GET", &path).header("accept-encoding", "gzip").send().await;
+    assert!(!page.headers.contains_key("content-encoding"));
+    one.submit(&join, &[]).await;
+    other.submit(&join, &[]).await;
+    world.pass(Duration::from_secs(5)).await;
+    assert_eq!(world.get(&format!("{path}/queue")).send().await.json()["joined"], 2);
+
+    // What the home page says of somebody's turn, it says to them alone.
+    let stranger = Browser::new(&world).open("/").await.html.clone();
+    assert_ne!(one.open("/").await.html, stranger);
+    assert_eq!(Browser::new(&world).open("/").await.html, stranger);
+}
