@@ -85,6 +85,28 @@ advisories:
 guard *options:
     cargo run --release --locked -q -p vestibule-guard -- {{options}}
 
+cluster_bench := "cargo bench --locked -p vestibule -p vestibule-benches --bench cluster --"
+
+# Where the processor time of a hold goes, stage by stage. Needs Linux's perf.
+profile *options:
+    {{cluster_bench}} profile {{options}}
+
+# The same work on etcd, PostgreSQL, Redis and a bare axum: a table, and target/peers.svg.
+bench-peers *options:
+    {{cluster_bench}} peers {{options}}
+
+# 100,000 people join a line in ten seconds; then the highest rate that this machine carries.
+bench-opening *options:
+    {{cluster_bench}} opening {{options}}
+
+# 20,000 people buy while 100,000 wait.
+bench-night *options:
+    {{cluster_bench}} night {{options}}
+
+# Memory and time at ten times the usual size.
+bench-growth *options:
+    {{cluster_bench}} growth {{options}}
+
 # Benchmarks, with their baselines in the same run.
 bench:
     cargo bench -p vestibule-benches

@@ -14,6 +14,11 @@ const PATIENCE: Duration = Duration::from_secs(30);
 
 /// A layout with one category.
 pub(crate) fn layout() -> Arc<SeatMap> {
+    layout_of(ROWS)
+}
+
+/// The same with so many rows of a hundred seats.
+pub(crate) fn layout_of(rows: usize) -> Arc<SeatMap> {
     let seat = |row: usize, number: usize| Seat {
         number: number.to_string(),
         guid: format!("{row}-{number}"),
@@ -24,23 +29,29 @@ pub(crate) fn layout() -> Arc<SeatMap> {
     };
     let row =
         |row: usize| SeatRow { name: row.to_string(), seats: (1..=ACROSS).map(|number| seat(row, number)).collect() };
-    let section = Section { name: "Stalls".into(), rows: (1..=ROWS).map(row).collect() };
+    let section = Section { name: "Stalls".into(), rows: (1..=rows).map(row).collect() };
     let category = Category { name: "Stalls".into(), color: String::new() };
     Arc::new(SeatMap::new("Bench".into(), vec![category], vec![section], Vec::new()).expect("a sound plan"))
 }
 
-/// Puts a showtime on sale in a group, without a line.
-pub(crate) async fn open_showtime(cluster: &dyn Cluster, group: GroupId) -> ShowtimeId {
-    let showtime = ShowtimeId::new(group, 1);
-    let sale = Sale { method: Method::Passthrough, opens_at: Some(Timestamp(1)), ..Sale::default() };
-    let command = ShardCommand::CreateShowtime(CreateShowtime {
+/// A showtime that is on sale without a line.
+pub(crate) fn create(showtime: ShowtimeId, seat_map: Arc<SeatMap>) -> CreateShowtime {
+    CreateShowtime {
         showtime,
         organisation: OrganisationId(1),
-        seat_map: layout(),
+        seat_map,
         prices: vec![Money { amount: 5_000, currency: Currency(*b"EUR") }],
-        sale,
+        sale: Sale { method: Method::Passthrough, opens_at: Some(Timestamp(1)), ..Sale::default() },
         draw_secret: [7; 32],
-    });
+    }
+}
+
+/// Puts such a showtime into a group.
+pub(crate) async fn open_showtime(cluster: &dyn Cluster, group: GroupId) -> ShowtimeId {
+    // Far from the numbers that the directory gives out.
+    static NEXT: AtomicU64 = AtomicU64::new(1_000_000);
+    let showtime = ShowtimeId::new(group, NEXT.fetch_add(1, Ordering::Relaxed));
+    let command = ShardCommand::CreateShowtime(create(showtime, layout()));
     let envelope = Envelope { request: Some(next_request()), command };
     let (reply, _) = cluster.propose::<Shard>(group, &envelope, PATIENCE).await.expect("the group answers");
     reply.result.expect("the showtime is new");

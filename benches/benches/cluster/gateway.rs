@@ -1,14 +1,17 @@
 //! A gateway as a process of its own, and something on sale there.
 
-use crate::processes::{Nodes, PATIENCE};
+use crate::peers::servers::free_address;
+use crate::processes::{Nodes, PATIENCE, memory, target_directory};
 use serde_json::Value;
 use std::fs;
-use std::io::Write;
 use std::net::SocketAddr;
 use std::process::{Child, Command, Stdio};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
+use vestibule_cluster::{Cluster, Consistency};
+use vestibule_engine::{SEAT_COMPANION, SEAT_WHEELCHAIR, SeatIndex, Shard, ShardAnswer, ShardQuery, ShowtimeId};
 
 /// A gateway as a process of its own, killed when this is dropped.
 pub(crate) struct Gateway {
@@ -25,11 +28,16 @@ impl Drop for Gateway {
 
 impl Gateway {
     pub(crate) async fn start(nodes: &Nodes) -> Self {
-        let held = std::net::TcpListener::bind("127.0.0.1:0").expect("loopback has free ports");
-        let address = held.local_addr().expect("it is bound");
-        drop(held);
+        Self::with_options(nodes, &[]).await
+    }
+
+    pub(crate) async fn with_options(nodes: &Nodes, options: &[&str]) -> Self {
+        let address = free_address();
         let mut command = nodes.command();
-        command.args(["gateway", "--http", &address.to_string(), "--nodes", &nodes.addresses()]);
+        command.args(["gateway", "--http", &address.to_string(), "--nodes", &nodes.addresses()]).args(options);
+        // It logs as it does when it sells, since that costs something.
+        let log = fs::File::create(target_directory().join("bench-gateway.log")).expect("a file");
+        command.env_remove("VESTIBULE_LOG").stderr(log);
         let process = command.stdout(Stdio::null()).spawn().expect("the binary starts");
         let gateway = Self { process, address };
         let deadline = Instant::now() + PATIENCE;
@@ -62,30 +70,60 @@ impl Gateway {
 
     /// Bytes of memory that the process has.
     pub(crate) fn memory(&self) -> f64 {
-        let status = fs::read_to_string(format!("/proc/{}/status", self.process.id())).expect("it runs, on Linux");
-        let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).expect("its memory is there");
-        let kib: f64 = line.trim().trim_end_matches("kB").trim().parse().expect("a number");
-        kib * 1_024.0
+        memory(self.id())
     }
 }
 
-/// Runs the binary, and returns what it prints.
-fn printed(command: &mut Command) -> String {
-    let output = command.output().expect("the binary runs");
+/// Runs a program, and returns what it prints.
+pub(crate) fn printed(command: &mut Command) -> String {
+    let output = command.output().expect("it runs");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).expect("text").trim().to_owned()
 }
 
-/// Puts an arena on sale that has no line. Returns its showtime.
-pub(crate) fn sell(nodes: &Nodes, gateway: &Gateway, seats: usize) -> String {
-    let plan = nodes.beside().join("arena.json");
-    let text = printed(nodes.command().args(["plan", "arena", "--seats", &seats.to_string()]));
-    fs::File::create(&plan).and_then(|mut file| file.write_all(text.as_bytes())).expect("a file");
-    let token = printed(nodes.command().args(["ctl", "token", "--nodes", &nodes.addresses()]));
-    let url = format!("http://{}", gateway.address);
-    let mut command = nodes.command();
-    command.args(["ctl", "sell", "--url", &url, "--token", &token, "--json", "--method", "passthrough"]);
-    command.args(["--hold-seconds", "3600", "--plan"]).arg(&plan);
-    let sold: Value = serde_json::from_str(&printed(&mut command)).expect("a line of JSON");
-    sold["showtimeId"].as_str().expect("an id").to_owned()
+/// An arena that is on sale.
+pub(crate) struct OnSale {
+    pub(crate) showtime: ShowtimeId,
+    /// The token of its organiser.
+    pub(crate) token: String,
+    /// The names of its seats, without wheelchair spaces and those beside them.
+    pub(crate) seats: Vec<String>,
+}
+
+impl OnSale {
+    /// Whoever comes may hold seats.
+    pub(crate) async fn without_line(nodes: &Nodes, gateway: &Gateway, seats: usize) -> Self {
+        Self::new(nodes, gateway, seats, &["--method", "passthrough"]).await
+    }
+
+    /// With an open line, which lets so many in at once.
+    pub(crate) async fn with_line(nodes: &Nodes, gateway: &Gateway, seats: usize, inside: usize) -> Self {
+        Self::new(nodes, gateway, seats, &["--rate-per-minute", "600000", "--max-active", &inside.to_string()]).await
+    }
+
+    async fn new(nodes: &Nodes, gateway: &Gateway, seats: usize, options: &[&str]) -> Self {
+        let plan = nodes.beside().join("arena.json");
+        let text = printed(nodes.command().args(["plan", "arena", "--seats", &seats.to_string()]));
+        fs::write(&plan, text).expect("a file");
+        let token = printed(nodes.command().args(["ctl", "token", "--nodes", &nodes.addresses()]));
+        let url = format!("http://{}", gateway.address);
+        let mut command = nodes.command();
+        command.args(["ctl", "sell", "--url", &url, "--token", &token, "--json"]).args(options);
+        command.args(["--hold-seconds", "3600", "--plan"]).arg(&plan);
+        let sold: Value = serde_json::from_str(&printed(&mut command)).expect("a line of JSON");
+        let showtime: ShowtimeId = sold["showtimeId"].as_str().and_then(|id| id.parse().ok()).expect("an id");
+
+        let (cluster, query): (Arc<dyn Cluster>, _) = (nodes.client(), ShardQuery::SeatMap(showtime));
+        let asked = cluster.query::<Shard>(showtime.group(), &query, Consistency::Linearizable, PATIENCE).await;
+        let Ok((ShardAnswer::SeatMap(Some(map)), _)) = asked else { panic!("it has no seats") };
+        let index = SeatIndex::new(&map);
+        let plain =
+            index.labels().zip(map.seats()).filter(|(_, seat)| seat.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) == 0);
+        Self { showtime, token, seats: plain.map(|(label, _)| label.to_owned()).collect() }
+    }
+
+    /// The path of one of its calls.
+    pub(crate) fn path(&self, call: &str) -> String {
+        format!("/api/v1/showtimes/{}/{call}", self.showtime)
+    }
 }

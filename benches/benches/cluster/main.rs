@@ -1,20 +1,33 @@
 //! A whole cluster: three nodes as processes of their own, on the disk that holds the build, and a client as gateways
-//! use it. `cargo bench -p vestibule-benches --bench cluster -- --help` lists what is measured; without a name, all of
-//! it, briefly.
+//! use it. `cargo bench -p vestibule-benches --bench cluster -- --help` lists what is measured; without a name, all that
+//! is brief.
 
 mod buyers;
+mod crowd;
 mod disk_use;
 mod failover;
 mod gateway;
+mod growth;
 mod holds;
+mod http;
 mod idle;
+mod load;
+mod night;
+mod opening;
+mod peers;
 mod places;
 mod processes;
+mod profile;
 mod searches;
 mod streams;
 
 use clap::{Parser, Subcommand};
+use std::net::SocketAddr;
 use std::time::Duration;
+
+/// The binary's allocator, for what is measured in this process.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 #[derive(Debug, Parser)]
 struct Args {
@@ -41,6 +54,19 @@ enum What {
     Streams(streams::Sizes),
     /// What searches for events cost buyers.
     Searches(searches::Sizes),
+    /// The same work on etcd, PostgreSQL, Redis and a bare axum.
+    Peers(peers::Sizes),
+    /// Where the processor time of a hold goes.
+    Profile(profile::Sizes),
+    /// The first seconds of an on-sale.
+    Opening(opening::Sizes),
+    /// A whole sale, while many wait.
+    Night(night::Sizes),
+    /// Memory and time at ten times the usual size.
+    Growth(growth::Sizes),
+    /// Serves as the bare axum of `peers`.
+    #[command(hide = true)]
+    Bare { address: SocketAddr },
 }
 
 /// The smallest time that is not below the given share of `sorted`.
@@ -74,6 +100,12 @@ async fn main() {
             What::Places(sizes) => places::run(&sizes).await,
             What::Streams(sizes) => streams::run(&sizes).await,
             What::Searches(sizes) => searches::run(&sizes).await,
+            What::Peers(sizes) => peers::run(&sizes).await,
+            What::Profile(sizes) => profile::run(&sizes).await,
+            What::Opening(sizes) => opening::run(&sizes).await,
+            What::Night(sizes) => night::run(&sizes).await,
+            What::Growth(sizes) => growth::run(&sizes).await,
+            What::Bare { address } => peers::bare::serve(address).await,
         }
     }
 }

@@ -25,7 +25,7 @@ pub(crate) fn directory() -> tempfile::TempDir {
     tempfile::tempdir_in(target).expect("a temporary directory")
 }
 
-fn target_directory() -> PathBuf {
+pub(crate) fn target_directory() -> PathBuf {
     // target/release/deps/bench
     let own = std::env::current_exe().expect("a program knows where it is");
     own.ancestors().nth(3).expect("cargo puts programs that deep").to_owned()
@@ -33,7 +33,7 @@ fn target_directory() -> PathBuf {
 
 /// Builds the binary of this tree, so that no older one is measured, and copies it: another build may replace it.
 /// `VESTIBULE_BINARY` names another one to measure, to compare two.
-fn build(into: &Path) -> PathBuf {
+fn build(into: &Path, options: &[&str]) -> PathBuf {
     let copy = into.join("vestibule");
     if let Some(other) = std::env::var_os("VESTIBULE_BINARY") {
         fs::copy(other, &copy).expect("the binary can be copied");
@@ -41,7 +41,10 @@ fn build(into: &Path) -> PathBuf {
     }
     let cargo = std::env::var("CARGO").unwrap_or_else(|_| "cargo".to_owned());
     let built = Command::new(cargo)
-        .args(["build", "--release", "--locked", "--quiet", "--package", "vestibule", "--bin", "vestibule"])
+        .args(["build", "--release", "--locked", "--quiet", "--bin", "vestibule"])
+        // Both packages, as for this program: with other features all would be built again.
+        .args(["--package", "vestibule", "--package", "vestibule-benches"])
+        .args(options)
         .arg("--manifest-path")
         .arg(concat!(env!("CARGO_MANIFEST_DIR"), "/../Cargo.toml"))
         .arg("--target-dir")
@@ -74,8 +77,17 @@ impl Drop for Nodes {
 impl Nodes {
     /// A new cluster with this many shard groups.
     pub(crate) fn start(groups: u32) -> Self {
+        Self::built_with(groups, &[])
+    }
+
+    /// The same of a binary that has the names of its functions.
+    pub(crate) fn with_symbols(groups: u32) -> Self {
+        Self::built_with(groups, &["--config", "profile.release.package.vestibule.strip=false"])
+    }
+
+    fn built_with(groups: u32, options: &[&str]) -> Self {
         let root = directory();
-        let binary = build(root.path());
+        let binary = build(root.path(), options);
         let held: Vec<TcpListener> =
             (0..2 * NODES).map(|_| TcpListener::bind("127.0.0.1:0").expect("loopback has free ports")).collect();
         let mut addresses: Vec<SocketAddr> =
@@ -220,6 +232,14 @@ pub(crate) fn cpu_time(pid: u32) -> Duration {
     let ticks: u64 = fields.split_whitespace().skip(11).take(2).map(|ticks| ticks.parse().unwrap_or(0)).sum();
     // A tick is a hundredth of a second wherever Linux shows one to users.
     Duration::from_millis(ticks * 10)
+}
+
+/// Bytes of memory that a process has.
+pub(crate) fn memory(pid: u32) -> f64 {
+    let status = fs::read_to_string(format!("/proc/{pid}/status")).expect("it runs, on Linux");
+    let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).expect("its memory is there");
+    let kib: f64 = line.trim().trim_end_matches("kB").trim().parse().expect("a number");
+    kib * 1_024.0
 }
 
 /// Bytes on disk under a directory.

@@ -1,7 +1,7 @@
 //! What searches for events cost buyers: how long a hold takes while nobody searches, and while some people do.
 
 use crate::buyers::next_request;
-use crate::gateway::{Gateway, sell};
+use crate::gateway::{Gateway, OnSale};
 use crate::processes::{Nodes, PATIENCE};
 use crate::{millis, quantile};
 use clap::Args;
@@ -44,7 +44,7 @@ async fn tell(cluster: &dyn Cluster, command: DirectoryCommand) -> Outcome {
 }
 
 /// Fills the catalogue with events of some hundred words.
-async fn announce(cluster: &dyn Cluster, count: usize) {
+pub(crate) async fn announce(cluster: &dyn Cluster, count: usize) {
     let by = UserId(1);
     let command = DirectoryCommand::CreateOrganisation(CreateOrganisation { by, name: "Bench".into() });
     let Outcome::OrganisationCreated { organisation } = tell(cluster, command).await else { panic!("no house") };
@@ -73,7 +73,8 @@ async fn search(searched: Searched, gateway: &Gateway, cluster: &dyn Cluster) {
     match searched {
         Searched::Nobody => {}
         Searched::Gateway => {
-            let path = format!("/api/v1/events?q=evening+{NOWHERE}");
+            // Each asks for something else, since answers are kept.
+            let path = format!("/api/v1/events?q=evening+{NOWHERE}{:x}", next_request().0);
             let (status, found) = gateway.ask("GET", &path, "", "").await.expect("an answer");
             assert_eq!((status, found.contains(r#""items":[]"#)), (200, true), "{found}");
         }
@@ -107,7 +108,7 @@ pub(crate) async fn run(args: &Sizes) {
     let cluster: &dyn Cluster = &*client;
     announce(cluster, args.events).await;
     let gateway = Gateway::start(&nodes).await;
-    let showtime = sell(&nodes, &gateway, 60_000);
+    let showtime = OnSale::without_line(&nodes, &gateway, 60_000).await.showtime.to_string();
     let rounds = [Searched::Nobody, Searched::Gateway, Searched::Nodes];
     let mut times = [Vec::new(), Vec::new(), Vec::new()];
     for _ in 0..args.rounds {

@@ -1,7 +1,7 @@
 //! Open streams: the memory that each takes in a gateway, compared with a connection that only waits; and how long it
 //! takes until all readers know of a change, compared with the change itself.
 
-use crate::gateway::{Gateway, sell};
+use crate::gateway::{Gateway, OnSale};
 use crate::processes::{Nodes, PATIENCE, cpu_time};
 use crate::{millis, quantile};
 use clap::Args;
@@ -65,7 +65,7 @@ async fn open_all(address: SocketAddr, path: &str, is_seats: bool, count: usize)
 pub(crate) async fn run(args: &Sizes) {
     let nodes = Nodes::start(1);
     nodes.settle(&nodes.client()).await;
-    let showtime = sell(&nodes, &Gateway::start(&nodes).await, args.seats);
+    let showtime = OnSale::without_line(&nodes, &Gateway::start(&nodes).await, args.seats).await.showtime.to_string();
     let path = |rest: &str| format!("/api/v1/showtimes/{showtime}/{rest}");
     println!("{:>28} {:>10} {:>12} {:>16}", "kept open", "count", "KiB each", "beside a waiting");
     let mut waiting = None;

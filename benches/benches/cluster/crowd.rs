@@ -1,0 +1,125 @@
+//! People with browsers, who come whether or not those before them have their answers.
+
+use crate::buyers::next_request;
+use crate::gateway::{Gateway, OnSale};
+use crate::http::{Answer, Proxy, Request};
+use crate::processes::PATIENCE;
+use crate::{millis, quantile};
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+use tokio::time::{Instant, sleep, sleep_until};
+
+/// The connections of a proxy to each gateway.
+const CONNECTIONS: usize = 2_048;
+/// What a browser says of a request from one of our pages.
+const FROM_A_PAGE: &str = "sec-fetch-site: same-origin\r\naccept-encoding: gzip\r\n";
+
+/// The way to the gateways, and what happened on it.
+pub(crate) struct Crowd {
+    proxies: Vec<Proxy>,
+    steps: Mutex<BTreeMap<&'static str, Step>>,
+}
+
+/// All requests of one kind.
+#[derive(Default)]
+struct Step {
+    /// From when each was due to its last answer.
+    times: Vec<Duration>,
+    /// How often each status came; 0 stands for a connection that broke.
+    statuses: BTreeMap<u16, usize>,
+}
+
+/// One of them.
+pub(crate) struct Person {
+    pub(crate) number: usize,
+    /// What their browser sends with each request.
+    pub(crate) headers: String,
+}
+
+impl Crowd {
+    pub(crate) fn new(gateways: &[Gateway]) -> Arc<Self> {
+        let proxies = gateways.iter().map(|gateway| Proxy::new(gateway.address, CONNECTIONS)).collect();
+        Arc::new(Self { proxies, steps: Mutex::default() })
+    }
+
+    /// Sends a request that was `due`, and repeats it for as long as the gateway says to. `None` after [`PATIENCE`].
+    pub(crate) async fn ask(
+        &self,
+        step: &'static str,
+        by: usize,
+        due: Instant,
+        request: Request<'_>,
+    ) -> Option<Answer> {
+        loop {
+            let asked = self.proxies[by % self.proxies.len()].ask(request);
+            let answer =
+                tokio::time::timeout_at(due + PATIENCE, asked).await.ok().and_then(Result::ok).unwrap_or_default();
+            let is_answered = !matches!(answer.status, 0 | 503);
+            let is_last = is_answered || due.elapsed() >= PATIENCE;
+            self.note(step, answer.status, is_last.then(|| due.elapsed()));
+            if is_last {
+                return is_answered.then_some(answer);
+            }
+            let pause = answer.headers("retry-after").find_map(|secs| secs.parse().ok()).unwrap_or(1);
+            sleep(Duration::from_secs(pause)).await;
+        }
+    }
+
+    fn note(&self, step: &'static str, status: u16, took: Option<Duration>) {
+        let mut steps = self.steps.lock().expect("no holder of this lock panics");
+        let step = steps.entry(step).or_default();
+        *step.statuses.entry(status).or_default() += 1;
+        step.times.extend(took);
+    }
+
+    /// So many people come for the first time, so many a second, and send the form that joins the line. Returns those
+    /// who got a cookie and were told that they have a place.
+    pub(crate) async fn arrive(self: &Arc<Self>, sale: &OnSale, count: usize, per_second: f64) -> Vec<Person> {
+        let path: Arc<str> = format!("/showtimes/{}/join", sale.showtime).into();
+        let begun = Instant::now();
+        let mut joins = Vec::with_capacity(count);
+        for number in 0..count {
+            let due = begun + Duration::from_secs_f64(number as f64 / per_second);
+            if due > Instant::now() {
+                sleep_until(due).await;
+            }
+            let (crowd, path) = (self.clone(), path.clone());
+            joins.push(tokio::spawn(async move { crowd.join(&path, number, due).await }));
+        }
+        let mut people = Vec::with_capacity(count);
+        for join in joins {
+            people.extend(join.await.expect("nobody panics"));
+        }
+        people
+    }
+
+    async fn join(&self, path: &str, number: usize, due: Instant) -> Option<Person> {
+        let headers = format!("{FROM_A_PAGE}content-type: application/x-www-form-urlencoded\r\n");
+        let form = format!("key={:032x}", next_request().0);
+        let answer = self.ask("join", number, due, Request::post(path, &headers, &form)).await?;
+        let cookie = answer.headers("set-cookie").find(|cookie| cookie.starts_with("session="))?.split(';').next()?;
+        (answer.status == 303).then(|| Person { number, headers: format!("{FROM_A_PAGE}cookie: {cookie}\r\n") })
+    }
+
+    /// The median, the 99th percentile and the longest time of a step, and its answers in words.
+    pub(crate) fn figures(&self, step: &str) -> ([Duration; 3], String) {
+        let mut steps = self.steps.lock().expect("no holder of this lock panics");
+        let Some(step) = steps.get_mut(step) else { return Default::default() };
+        step.times.sort_unstable();
+        let answers = step.statuses.iter().map(|(status, count)| match status {
+            0 => format!("{count} × no answer"),
+            status => format!("{count} × {status}"),
+        });
+        ([0.5, 0.99, 1.0].map(|share| quantile(&step.times, share)), answers.collect::<Vec<_>>().join(", "))
+    }
+
+    /// The same as a line under [`HEADING`].
+    pub(crate) fn line(&self, step: &str) -> String {
+        let (times, answers) = self.figures(step);
+        let [p50, p99, max] = times.map(millis);
+        format!("{p50:>9.1} {p99:>9.1} {max:>9.1}  {answers}")
+    }
+}
+
+pub(crate) const HEADING: &str = "   p50 ms    p99 ms    max ms  answers";

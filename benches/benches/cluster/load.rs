@@ -1,0 +1,138 @@
+//! Clients that ask again as soon as they have their answer, and what they measured.
+
+use crate::buyers::{Buyer, next_request};
+use crate::gateway::{Gateway, OnSale};
+use crate::http::{Connection, Request};
+use crate::quantile;
+use std::net::SocketAddr;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+use vestibule_cluster::{Cluster, GrpcCluster};
+use vestibule_engine::ShowtimeId;
+
+/// One client.
+pub(crate) trait Client: Send + 'static {
+    /// Does its work once, and adds how long each request took.
+    fn round(&mut self, times: &mut Vec<Duration>) -> impl Future<Output = ()> + Send;
+}
+
+/// What was measured.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Measured {
+    pub(crate) count: usize,
+    pub(crate) per_second: f64,
+    pub(crate) p50: Duration,
+    pub(crate) p99: Duration,
+}
+
+/// Runs all clients at once, for so long, and until each has had an answer.
+pub(crate) async fn measure(clients: Vec<impl Client>, span: Duration) -> Measured {
+    let begun = Instant::now();
+    let run = |mut client| {
+        tokio::spawn(async move {
+            let mut times = Vec::new();
+            while times.is_empty() || begun.elapsed() < span {
+                Client::round(&mut client, &mut times).await;
+            }
+            times
+        })
+    };
+    let tasks: Vec<_> = clients.into_iter().map(run).collect();
+    let mut times = Vec::new();
+    for task in tasks {
+        times.extend(task.await.expect("a client does not panic"));
+    }
+    let (count, took) = (times.len(), begun.elapsed());
+    times.sort_unstable();
+    let (p50, p99) = (quantile(&times, 0.5), quantile(&times, 0.99));
+    Measured { count, per_second: count as f64 / took.as_secs_f64(), p50, p99 }
+}
+
+/// Adds how long `work` takes.
+pub(crate) async fn timed<T>(times: &mut Vec<Duration>, work: impl Future<Output = T>) -> T {
+    let begun = Instant::now();
+    let done = work.await;
+    times.push(begun.elapsed());
+    done
+}
+
+/// Buyers who hold a seat over gRPC and give it back, spread over these showtimes.
+pub(crate) fn grpc_buyers(cluster: &Arc<GrpcCluster>, showtimes: &[ShowtimeId], count: u32) -> Vec<Buyer> {
+    let cluster: Arc<dyn Cluster> = cluster.clone();
+    let buyers = (0..count).zip(showtimes.iter().cycle());
+    buyers.map(|(number, showtime)| Buyer::new(cluster.clone(), *showtime, number)).collect()
+}
+
+impl Client for Buyer {
+    async fn round(&mut self, times: &mut Vec<Duration>) {
+        // A hold that is refused is not counted.
+        if let Ok((hold, took)) = self.hold().await {
+            times.extend([took, self.release(hold).await.expect("the hold is given back")]);
+        }
+    }
+}
+
+/// A guest who holds a seat over HTTP, and gives it back.
+pub(crate) struct HttpBuyer {
+    connection: Connection,
+    authorization: String,
+    holds: String,
+    wish: String,
+    key: u64,
+}
+
+impl HttpBuyer {
+    /// So many of them, each with a connection, a token and a seat of their own.
+    pub(crate) async fn many(gateway: &Gateway, sale: &OnSale, count: u32) -> Vec<Self> {
+        assert!(count as usize <= sale.seats.len(), "there is a seat for everybody");
+        let mut buyers = Vec::new();
+        for seat in &sale.seats[..count as usize] {
+            let mut connection = Connection::open(gateway.address).await.expect("the gateway takes it");
+            let guest = connection.ask(Request::post("/api/v1/auth/guest", "", "")).await.expect("an answer");
+            let authorization = format!("authorization: Bearer {}\r\n", guest.text("accessToken"));
+            let (holds, wish) = (sale.path("holds"), serde_json::json!({"seats": [seat]}).to_string());
+            buyers.push(Self { connection, authorization, holds, wish, key: next_request().0 as u64 >> 1 });
+        }
+        buyers
+    }
+}
+
+impl Client for HttpBuyer {
+    async fn round(&mut self, times: &mut Vec<Duration>) {
+        self.key += 1;
+        let hold = Request { key: Some(self.key), ..Request::post(&self.holds, &self.authorization, &self.wish) };
+        let held = timed(times, self.connection.ask(hold)).await.expect("an answer");
+        assert_eq!(held.status, 201, "{}", held.body());
+        let path = format!("/api/v1/holds/{}", held.text("holdId"));
+        let release = Request { method: "DELETE", ..Request::post(&path, &self.authorization, "") };
+        let released = timed(times, self.connection.ask(release)).await.expect("an answer");
+        assert_eq!(released.status, 204, "{}", released.body());
+    }
+}
+
+/// Sends the same request again and again: a GET, or a POST if it has a body.
+pub(crate) struct Repeater {
+    connection: Connection,
+    path: String,
+    body: &'static str,
+}
+
+impl Repeater {
+    pub(crate) async fn many(address: SocketAddr, path: &str, body: &'static str, count: u32) -> Vec<Self> {
+        let mut clients = Vec::new();
+        for _ in 0..count {
+            let connection = Connection::open(address).await.expect("the server takes it");
+            clients.push(Self { connection, path: path.to_owned(), body });
+        }
+        clients
+    }
+}
+
+impl Client for Repeater {
+    async fn round(&mut self, times: &mut Vec<Duration>) {
+        let request =
+            if self.body.is_empty() { Request::get(&self.path) } else { Request::post(&self.path, "", self.body) };
+        let answer = timed(times, self.connection.ask(request)).await.expect("an answer");
+        assert_eq!(answer.status, 200, "{}", answer.body());
+    }
+}

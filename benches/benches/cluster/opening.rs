@@ -1,0 +1,81 @@
+//! The first seconds of an on-sale: people arrive at two gateways, each with a cookie to be made and a place to be
+//! taken. Times count from when somebody meant to ask. After the crowd that is named, others search for the highest
+//! rate at which 99 of 100 have their place within a second.
+
+use crate::crowd::{Crowd, HEADING, Person};
+use crate::gateway::{Gateway, OnSale};
+use crate::processes::{Nodes, PATIENCE};
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use clap::Args;
+use futures::StreamExt;
+use serde_json::Value;
+use std::collections::BTreeSet;
+use std::time::Duration;
+use vestibule_cluster::{Cluster, Consistency};
+use vestibule_engine::{Shard, ShardAnswer, ShardQuery, UserId};
+
+#[derive(Debug, Args)]
+pub(crate) struct Sizes {
+    /// How many come.
+    #[arg(long, default_value_t = 100_000)]
+    people: usize,
+    /// Within so many seconds.
+    #[arg(long, default_value_t = 10)]
+    seconds: u64,
+    /// How many other rates are tried, each for as long.
+    #[arg(long, default_value_t = 4)]
+    tries: u32,
+}
+
+const P99_MAX: Duration = Duration::from_secs(1);
+/// Questions at once, when places are counted.
+const AT_ONCE: usize = 512;
+
+/// Measures and prints.
+pub(crate) async fn run(args: &Sizes) {
+    let nodes = Nodes::start(1);
+    let cluster = nodes.client();
+    nodes.settle(&cluster).await;
+    let gateways = [Gateway::start(&nodes).await, Gateway::start(&nodes).await];
+    println!("{:>9} {:>9} {:>9} {HEADING}", "a second", "came", "placed");
+    let (mut carried, mut too_many) = (0.0, None);
+    let mut rate = args.people as f64 / args.seconds as f64;
+    for _ in 0..=args.tries {
+        let sale = OnSale::with_line(&nodes, &gateways[0], 20_000, 500).await;
+        let (crowd, count) = (Crowd::new(&gateways), (rate * args.seconds as f64) as usize);
+        let people = crowd.arrive(&sale, count, rate).await;
+        let placed = places(&*cluster, &sale, &people).await;
+        println!("{rate:>9.0} {count:>9} {placed:>9} {}", crowd.line("join"));
+        assert_eq!(placed, people.len(), "somebody was told of a place, and has none of their own");
+        let ([_, p99, _], _) = crowd.figures("join");
+        if placed == count && p99 < P99_MAX {
+            carried = rate;
+        } else {
+            too_many = Some(rate);
+        }
+        rate = too_many.map_or(2.0 * carried, |too_many| (carried + too_many) / 2.0);
+    }
+    match too_many {
+        Some(too_many) => println!("This machine carries {carried:.0} a second, and not {too_many:.0}."),
+        None => println!("This machine carries {carried:.0} a second at least."),
+    }
+}
+
+/// How many different places these people have, as the nodes know it.
+async fn places(cluster: &dyn Cluster, sale: &OnSale, people: &[Person]) -> usize {
+    let place = async |person: &Person| {
+        let query = ShardQuery::TicketOf { showtime: sale.showtime, user: user_of(person)? };
+        let asked = cluster.query::<Shard>(sale.showtime.group(), &query, Consistency::Linearizable, PATIENCE).await;
+        let (ShardAnswer::Ticket(ticket), _) = asked.expect("an answer") else { return None };
+        ticket.map(|ticket| ticket.number)
+    };
+    let found: Vec<_> = futures::stream::iter(people).map(place).buffer_unordered(AT_ONCE).collect().await;
+    found.into_iter().flatten().collect::<BTreeSet<_>>().len()
+}
+
+/// Whom the cookie names.
+fn user_of(person: &Person) -> Option<UserId> {
+    let claims = BASE64_URL_SAFE_NO_PAD.decode(person.headers.split('.').nth(1)?).ok()?;
+    serde_json::from_slice::<Value>(&claims).ok()?["sub"].as_str()?.parse().ok()
+}

@@ -1,0 +1,27 @@
+//! A bare axum: the least that a request over HTTP costs here.
+
+use super::servers::{Server, free_address};
+use axum::Router;
+use axum::routing::{get, post};
+use axum::serve::ListenerExt;
+use bytes::Bytes;
+use std::net::SocketAddr;
+use std::process::Command;
+
+/// As long as the status of a line.
+static STATUS: [u8; 640] = [b' '; 640];
+
+/// Starts this program again, as that server.
+pub(super) async fn start() -> (Server, SocketAddr) {
+    let address = free_address();
+    let mut command = Command::new(std::env::current_exe().expect("a program knows where it is"));
+    (Server::start(command.args(["bare", &address.to_string()]), address).await, address)
+}
+
+/// Serves until the process is ended.
+pub(crate) async fn serve(address: SocketAddr) {
+    let router =
+        Router::new().route("/echo", post(async |body: Bytes| body)).route("/status", get(async || &STATUS[..]));
+    let listener = tokio::net::TcpListener::bind(address).await.expect("the port is free");
+    axum::serve(listener.tap_io(|stream| drop(stream.set_nodelay(true))), router).await.expect("it serves");
+}

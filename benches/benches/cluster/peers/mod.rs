@@ -1,0 +1,102 @@
+//! The same work here and on other programs, in one run: buyers who hold a seat durably and give it back.
+//!
+//! The programs take turns, round after round, so that a noisy machine disturbs both sides of a ratio alike.
+
+pub(crate) mod bare;
+mod etcd;
+mod postgres;
+mod redis;
+mod report;
+pub(crate) mod servers;
+
+use crate::buyers::open_showtime;
+use crate::gateway::{Gateway, OnSale};
+use crate::load::{HttpBuyer, Repeater, grpc_buyers, measure};
+use crate::millis;
+use crate::processes::{Nodes, target_directory};
+use clap::Args;
+use report::{Comparison, Unit};
+use std::time::Duration;
+use vestibule_engine::GroupId;
+
+#[derive(Debug, Args)]
+pub(crate) struct Sizes {
+    /// Buyers at once, where holds go straight to a store.
+    #[arg(long, default_value_t = 1_024)]
+    in_flight: u32,
+    /// Connections, over HTTP.
+    #[arg(long, default_value_t = 256)]
+    connections: u32,
+    /// How long each figure is measured.
+    #[arg(long, default_value_t = 3)]
+    seconds: u64,
+    /// How often.
+    #[arg(long, default_value_t = 3)]
+    rounds: u32,
+}
+
+const GROUPS: u32 = 8;
+
+fn or_skipped<T>(peer: Option<T>, name: &str, package: &str) -> Option<T> {
+    if peer.is_none() {
+        println!("SKIPPED: {name} is not installed, and was NOT measured. Debian has it as `{package}`.");
+    }
+    peer
+}
+
+/// Measures, prints the table and writes the plot.
+pub(crate) async fn run(args: &Sizes) {
+    let nodes = Nodes::start(GROUPS);
+    let cluster = nodes.client();
+    nodes.settle(&cluster).await;
+    let gateway = Gateway::start(&nodes).await;
+    let sale = OnSale::without_line(&nodes, &gateway, 20_000).await;
+    let mut showtimes = Vec::new();
+    for group in 1..=GROUPS {
+        showtimes.push(open_showtime(&*cluster, GroupId(group)).await);
+    }
+    let (_bare, bare) = bare::start().await;
+    let etcd = or_skipped(etcd::Etcd::start(nodes.beside()).await, "etcd", "etcd-server");
+    let postgres = or_skipped(postgres::Postgres::start(nodes.beside()).await, "PostgreSQL", "postgresql");
+    let redis = or_skipped(redis::Redis::start(nodes.beside()).await, "Redis", "redis-server");
+
+    let mut comparisons = [
+        ("holds over gRPC, beside three nodes of etcd", Unit::PerSecond, 30.0),
+        ("one alone, median, beside etcd", Unit::Millis, 0.5),
+        ("holds over gRPC, beside one PostgreSQL", Unit::PerSecond, 15.0),
+        ("holds over gRPC, beside one Redis that syncs every write", Unit::PerSecond, 4.0),
+        ("holds in eight showtimes, beside those in one", Unit::PerSecond, 0.9),
+        ("holds over HTTP, beside a bare axum that echoes", Unit::PerSecond, 0.5),
+        ("the status of a line over HTTP, beside a bare axum", Unit::PerSecond, 0.95),
+    ]
+    .map(|(what, unit, goal)| Comparison { what, unit, goal, rounds: Vec::new() });
+    let [to_etcd, alone, to_postgres, to_redis, several, over_http, status] = &mut comparisons;
+    let (span, in_flight, connections) = (Duration::from_secs(args.seconds), args.in_flight, args.connections);
+    for _ in 0..args.rounds {
+        let ours = measure(grpc_buyers(&cluster, &showtimes[..1], in_flight), span).await.per_second;
+        several.rounds.push((measure(grpc_buyers(&cluster, &showtimes, in_flight), span).await.per_second, ours));
+        if let Some(redis) = &redis {
+            to_redis.rounds.push((ours, measure(redis.buyers(in_flight).await, span).await.per_second));
+        }
+        if let Some(postgres) = &postgres {
+            to_postgres.rounds.push((ours, postgres.measure(in_flight, span)));
+        }
+        if let Some(etcd) = &etcd {
+            let ours_alone = measure(grpc_buyers(&cluster, &showtimes[..1], 1), span).await.p50;
+            alone.rounds.push((millis(ours_alone), millis(measure(etcd.buyers(1), span).await.p50)));
+            to_etcd.rounds.push((ours, measure(etcd.buyers(in_flight), span).await.per_second));
+        }
+        let repeated = async |address, path: &str, body| {
+            measure(Repeater::many(address, path, body, connections).await, span).await.per_second
+        };
+        let echoes = repeated(bare, "/echo", r#"{"seats":["101-1-1"]}"#).await;
+        let holds = measure(HttpBuyer::many(&gateway, &sale, connections).await, span).await.per_second;
+        over_http.rounds.push((holds, echoes));
+        let constants = repeated(bare, "/status", "").await;
+        status.rounds.push((repeated(gateway.address, &sale.path("queue"), "").await, constants));
+    }
+    println!("{}", report::table(&comparisons));
+    let path = target_directory().join("peers.svg");
+    std::fs::write(&path, report::plot(&comparisons).expect("a text takes it")).expect("a file");
+    println!("The plot is in {}.", path.display());
+}
