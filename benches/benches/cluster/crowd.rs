@@ -114,7 +114,13 @@ impl Crowd {
         ([0.5, 0.99, 1.0].map(|share| quantile(&step.times, share)), answers.collect::<Vec<_>>().join(", "))
     }
 
-    /// The same as a line under [`HEADING`].
+    /// Whether a step was taken, and always got this answer unless it was told to come again.
+    pub(crate) fn is_always(&self, step: &str, status: u16) -> bool {
+        let steps = self.steps.lock().expect("no holder of this lock panics");
+        steps.get(step).is_some_and(|step| step.statuses.get(&status) == Some(&step.times.len()))
+    }
+
+    /// The [`figures`](Self::figures) as a line under [`HEADING`].
     pub(crate) fn line(&self, step: &str) -> String {
         let (times, answers) = self.figures(step);
         let [p50, p99, max] = times.map(millis);

@@ -35,7 +35,7 @@ enum Part {
     Showtimes,
     /// Showtimes of one house with 20,000 seats, on one of three nodes with eight groups: the time to put one on sale.
     Dates,
-    /// Groups, on one of three nodes: the processor time of an idle second.
+    /// Groups with a showtime of 20,000 seats each, on one of three nodes: the processor time of an idle second.
     Groups,
     /// Open streams of a line, over four gateways: the processor time to open one.
     Streams,
@@ -167,6 +167,11 @@ async fn dates(count: usize) -> Cost {
 
 async fn groups(count: usize) -> Cost {
     const IDLE_SECS: u32 = 5;
+    let without_sales = {
+        let nodes = Nodes::start(1);
+        nodes.settle(&nodes.client()).await;
+        memory(nodes.pids()[0])
+    };
     let nodes = Nodes::start(count as u32);
     let cluster = nodes.client();
     nodes.settle(&cluster).await;
@@ -180,7 +185,7 @@ async fn groups(count: usize) -> Cost {
     let used = || nodes.pids().into_iter().map(cpu_time).sum::<Duration>();
     let before = used();
     tokio::time::sleep(Duration::from_secs(IDLE_SECS.into())).await;
-    Cost { time: (used() - before) / (IDLE_SECS * NODES as u32), bytes: memory(nodes.pids()[0]) }
+    Cost { time: (used() - before) / (IDLE_SECS * NODES as u32), bytes: memory(nodes.pids()[0]) - without_sales }
 }
 
 /// The streams come over HTTP/2, as from a proxy: a process may seldom have so many sockets.

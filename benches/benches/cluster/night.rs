@@ -59,6 +59,7 @@ pub(crate) async fn run(args: &Sizes) {
     println!("{} bought in {:.0?}, while {} waited", args.buyers, begun.elapsed(), args.waiting);
     println!("{:>7} {HEADING}", "step");
     STEPS.iter().for_each(|step| println!("{step:>7} {}", crowd.line(step)));
+    assert!(crowd.is_always("status", 200), "somebody who waited got no status");
 
     let bought: Vec<Bought> = bought.into_iter().map(|bought| bought.expect("everybody has bought")).collect();
     let (_, report) = gateways[1].ask("GET", &sale.path("report"), &sale.token, "").await.expect("an answer");
@@ -100,7 +101,7 @@ impl Buyer {
         let payments = format!("/api/v1/orders/{}/payments", order.text("orderId"));
         self.step("pay", "POST", payments, r#"{"method":{"type":"card","token":"tok_ok"}}"#).await;
         let order = order.json();
-        let seats = order["seats"].as_array().into_iter().flatten().map(Value::to_string).collect();
+        let seats = order["seats"].as_array().into_iter().flatten().map(|seat| seat["id"].to_string()).collect();
         Bought { seats, amount: order["total"]["amount"].as_i64().expect("an order has a total") }
     }
 

@@ -19,6 +19,7 @@ use parking_lot::{Mutex, RwLock};
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroUsize;
 use std::ops::Bound;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::sync::{OnceCell, Semaphore, watch};
@@ -69,6 +70,8 @@ struct Inner {
     ended: watch::Sender<()>,
     /// Long searches take turns, so that they use one processor at most.
     turns: Semaphore,
+    /// The last version that was given to a copy.
+    versions: AtomicU64,
     /// All who ask the same of the same copy share one search.
     searches: Mutex<LruCache<Question, Arc<OnceCell<EventsFound>>>>,
 }
@@ -79,8 +82,7 @@ struct Question {
     filter: Vec<u8>,
     days: [Option<Date>; 2],
     next_after_secs: Option<u64>,
-    /// The history and the sequence of the copy.
-    version: (u64, Sequence),
+    version: u64,
 }
 
 /// Whether a task reads from the directory now, and the earliest time for the next one.
@@ -103,6 +105,8 @@ impl Drop for Reader {
 /// The catalogue as it was.
 struct Copied {
     events: BTreeMap<EventId, Listed>,
+    /// Another one after each change, also of `planned`, for which there is no event.
+    version: u64,
     /// Events that only their organisation may see.
     planned: BTreeSet<EventId>,
     history: u64,
@@ -170,7 +174,15 @@ impl Catalogue {
     pub(crate) fn new(cluster: ClusterCalls) -> Self {
         let (copy, reading, ended) = (RwLock::default(), Mutex::default(), watch::Sender::new(()));
         let searches = Mutex::new(LruCache::new(SEARCHES_MAX));
-        Self(Arc::new(Inner { cluster, copy, reading, ended, turns: Semaphore::new(1), searches }))
+        Self(Arc::new(Inner {
+            cluster,
+            copy,
+            reading,
+            ended,
+            turns: Semaphore::new(1),
+            versions: AtomicU64::new(0),
+            searches,
+        }))
     }
 
     /// Searches the copy. `None` if there is none, or if it lacks a change that was made through this gateway.
@@ -187,7 +199,7 @@ impl Catalogue {
         let (version, age) = {
             let copy = self.0.copy.read();
             let copy = copy.as_ref().filter(|copy| copy.index >= self.0.cluster.directory_index())?;
-            ((copy.history, copy.sequence), copy.read_at.elapsed())
+            (copy.version, copy.read_at.elapsed())
         };
         let next_after_secs = calendar.next_after.map(|now| now.0 / 1_000);
         let question = Question { filter: codec::encode(filter), days: calendar.days, next_after_secs, version };
@@ -341,9 +353,13 @@ impl Inner {
             let listed: Vec<Listed> = part.events.into_iter().map(Listed::new).collect();
             let mut copy = self.copy.write();
             let Some(known) = copy.as_mut() else { continue };
+            let planned: BTreeSet<EventId> = part.planned.into_iter().collect();
+            if !listed.is_empty() || !part.deleted.is_empty() || planned != known.planned {
+                known.version = self.next_version();
+            }
             part.deleted.iter().for_each(|id| known.remove(*id));
             listed.into_iter().for_each(|event| known.put(event));
-            (known.sequence, known.planned) = (part.sequence, part.planned.into_iter().collect());
+            (known.sequence, known.planned) = (part.sequence, planned);
             if known.size > SIZE_MAX {
                 *copy = None;
                 return Err(SIZE_PAUSE);
@@ -355,11 +371,16 @@ impl Inner {
         }
     }
 
+    fn next_version(&self) -> u64 {
+        self.versions.fetch_add(1, Ordering::Relaxed) + 1
+    }
+
     /// Makes a new copy.
     async fn read_all(&self) -> Result<(), Duration> {
         let (read_at, index) = (Instant::now(), self.cluster.directory_index());
         let mut copy = Copied {
             events: BTreeMap::new(),
+            version: self.next_version(),
             planned: BTreeSet::new(),
             history: 0,
             sequence: Sequence::MAX,

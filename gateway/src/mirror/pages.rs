@@ -50,7 +50,8 @@ impl PreparedPages {
 
     /// Renders a page, unless that was done before.
     pub(crate) fn render(&self, view: &View, mut frame: Frame, details: &Details) -> Result<PageBody, RenderError> {
-        if !is_for_all(view, details) {
+        // The query stands in the links of a page, and may differ for each visitor.
+        if !is_for_all(view, details) || frame.path.contains('?') {
             return vestibule_web::render_with(view, &frame, details).map(PageBody::Own);
         }
         let key = std::mem::replace(&mut frame.key, self.mark.clone());

@@ -79,6 +79,22 @@ async fn all_who_come_get_the_same_bytes_until_something_changes() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_shared_list_hides_an_event_while_it_has_only_a_draft() {
+    let world = World::new();
+    world.cluster.raise();
+    let organiser = world.organizer().await;
+    let made = world.post("/events").token(&organiser).json(json!({"title": "Secret"})).send().await.json();
+    let listed = async || world.get("/events").send().await.json()["items"].as_array().unwrap().len();
+    assert_eq!(listed().await, 1);
+    let draft = json!({"draft": true, "eventId": made["eventId"]});
+    let draft = world.post("/showtimes").token(&organiser).json(draft).send().await.expect(StatusCode::CREATED);
+    assert_eq!(listed().await, 0);
+    let path = format!("/showtimes/{}", draft["showtimeId"].as_str().unwrap());
+    assert!(world.call("DELETE", &path).token(&organiser).send().await.status.is_success());
+    assert_eq!(listed().await, 1);
+}
+
+#[tokio::test(start_paused = true)]
 async fn two_who_got_the_same_page_are_two_people() {
     let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(json!({"opensAt": OPEN})).await;

@@ -8,13 +8,14 @@ use crate::seams::Clock;
 use crate::state::machine;
 use crate::types::{Batch, LogId, NodeId, TypeConfig};
 use bytes::Bytes;
+use futures::{FutureExt, StreamExt};
 use openraft::async_runtime::WatchReceiver;
 use openraft::errors::{ClientWriteError, ForwardReason, RaftError};
 use openraft::{Raft, ReadPolicy};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
-use tokio::sync::{Semaphore, oneshot};
+use tokio::sync::oneshot;
 use tokio::time::Instant;
 use vestibule_engine::Reply;
 use vestibule_sync::proposal_queue::{ProposalQueue, Waiting};
@@ -27,6 +28,9 @@ const TICK_PATIENCE: Duration = Duration::from_secs(5);
 const IN_FLIGHT_MAX: usize = 2;
 /// From so many commands on, an entry is a crowd's.
 const CROWD_MIN: usize = 16;
+/// The longest that a crowd waits for its entry before the next is proposed. One that takes longer is held up by something
+/// else than the processors.
+const CROWD_WAIT_MAX: Duration = Duration::from_millis(50);
 /// The longest that a crowd waits, so that those of other groups have their turn.
 const CROWD_PAUSE_MAX: Duration = Duration::from_millis(10);
 /// The shortest time between two ticks.
@@ -87,48 +91,51 @@ impl Crowds {
     async fn serve(&self, entry: impl Future<Output = ()>, is_urgent: impl FnOnce() -> bool) {
         let begun = Instant::now();
         self.0.fetch_add(1, Ordering::Relaxed);
-        entry.await;
+        let has_ended = tokio::time::timeout(CROWD_WAIT_MAX, entry).await.is_ok();
         let others = self.0.load(Ordering::Relaxed).saturating_sub(1);
-        if others > 0 && !is_urgent() {
+        if has_ended && others > 0 && !is_urgent() {
             tokio::time::sleep(begun.elapsed().saturating_mul(others).min(CROWD_PAUSE_MAX)).await;
         }
         self.0.fetch_sub(1, Ordering::Relaxed);
     }
 }
 
-/// Proposes one entry after another, with all commands that have arrived since the last.
+/// Proposes one entry after another, with all commands that have arrived since the last. All of it happens in this task, so
+/// entries reach Raft in the order in which they were taken.
 pub(super) async fn propose(group: std::sync::Weak<Group>, queue: Arc<ProposalQueue<Proposal>>, stamps: Stamps) {
-    let in_flight = Arc::new(Semaphore::new(IN_FLIGHT_MAX));
-    loop {
-        let Ok(permit) = in_flight.clone().acquire_owned().await else { return };
-        let Some(proposals) = queue.next_batch().await else { return };
-        let Some(group) = group.upgrade() else { return };
-        let (raft, roster) = (group.raft.clone(), group.roster.clone());
-        drop(group);
-        let now = match stamps.clock_watch.stamp(&*stamps.clock) {
-            Ok(now) => now,
-            Err(why) => {
-                refuse(proposals, &Unproposed::NoTime(why));
-                continue;
-            }
-        };
-        let commands: Vec<Bytes> = proposals.iter().map(|proposal| proposal.command.clone()).collect();
-        stamps.instruments.batch_commands.observe(commands.len() as u64);
-        let batch = Batch::new(now, &commands);
-        let is_crowd = proposals.len() >= CROWD_MIN && !queue.has_full_batch();
-        let proposed = async move {
-            let written = tokio::time::timeout(WRITE_PATIENCE, write(&raft, batch)).await;
-            drop(permit);
-            match written {
-                Ok(written) => answer(proposals, written, &roster),
-                Err(_) => refuse(proposals, &Unproposed::Unknown("the entry was not applied in time".to_owned())),
-            }
-        };
-        if is_crowd {
-            stamps.crowds.serve(proposed, || queue.has_full_batch()).await;
-        } else {
-            tokio::spawn(proposed);
+    let (group, queue, stamps) = (&group, &queue, &stamps);
+    let entries = futures::stream::unfold(None, move |crowd: Option<oneshot::Receiver<()>>| async move {
+        if let Some(ended) = crowd {
+            stamps.crowds.serve(ended.map(drop), || queue.has_full_batch()).await;
         }
+        let proposals = queue.next_batch().await?;
+        let (raft, roster) = group.upgrade().map(|group| (group.raft.clone(), group.roster.clone()))?;
+        let is_crowd = proposals.len() >= CROWD_MIN && !queue.has_full_batch();
+        let (end, ended) = oneshot::channel();
+        let entry = async move {
+            propose_entry(&raft, &roster, proposals, stamps).await;
+            drop(end);
+        };
+        Some((entry, is_crowd.then_some(ended)))
+    });
+    entries.for_each_concurrent(IN_FLIGHT_MAX, std::convert::identity).await;
+}
+
+async fn propose_entry(
+    raft: &Raft<TypeConfig, MachineStore>,
+    roster: &Roster,
+    proposals: Vec<Proposal>,
+    stamps: &Stamps,
+) {
+    let now = match stamps.clock_watch.stamp(&*stamps.clock) {
+        Ok(now) => now,
+        Err(why) => return refuse(proposals, &Unproposed::NoTime(why)),
+    };
+    let commands: Vec<Bytes> = proposals.iter().map(|proposal| proposal.command.clone()).collect();
+    stamps.instruments.batch_commands.observe(commands.len() as u64);
+    match tokio::time::timeout(WRITE_PATIENCE, write(raft, Batch::new(now, &commands))).await {
+        Ok(written) => answer(proposals, written, roster),
+        Err(_) => refuse(proposals, &Unproposed::Unknown("the entry was not applied in time".to_owned())),
     }
 }
 
@@ -254,9 +261,9 @@ mod tests {
             begun.elapsed().as_millis()
         };
         assert_eq!(millis(3, false).await, 3);
-        let beside = async { [millis(3, false).await, millis(50, false).await, millis(3, true).await] };
-        let (_without_majority, beside) = tokio::join!(millis(30_000, false), beside);
-        assert_eq!(beside, [6, 60, 3]);
+        let beside = async { [millis(3, false).await, millis(20, false).await, millis(3, true).await] };
+        let (without_majority, beside) = tokio::join!(millis(30_000, false), beside);
+        assert_eq!((without_majority, beside), (50, [6, 30, 3]));
         assert_eq!(millis(3, false).await, 3);
     }
 

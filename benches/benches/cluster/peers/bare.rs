@@ -8,8 +8,8 @@ use bytes::Bytes;
 use std::net::SocketAddr;
 use std::process::Command;
 
-/// As long as the status of a line.
-static STATUS: [u8; 640] = [b' '; 640];
+/// About as long as the status of a line.
+static STATUS: [u8; 780] = [b' '; 780];
 
 /// Starts this program again, as that server.
 pub(super) async fn start() -> (Server, SocketAddr) {

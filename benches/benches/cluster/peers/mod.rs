@@ -63,7 +63,7 @@ pub(crate) async fn run(args: &Sizes) {
     let mut comparisons = [
         ("holds over gRPC, beside three nodes of etcd", Unit::PerSecond, 30.0),
         ("one alone, median, beside etcd", Unit::Millis, 0.5),
-        ("holds over gRPC, beside one PostgreSQL", Unit::PerSecond, 15.0),
+        ("holds over gRPC, beside one PostgreSQL with 64 connections", Unit::PerSecond, 15.0),
         ("holds over gRPC, beside one Redis that syncs every write", Unit::PerSecond, 4.0),
         ("holds in eight showtimes, beside those in one", Unit::PerSecond, 0.9),
         ("holds over HTTP, beside a bare axum that echoes", Unit::PerSecond, 0.5),
@@ -73,18 +73,19 @@ pub(crate) async fn run(args: &Sizes) {
     let [to_etcd, alone, to_postgres, to_redis, several, over_http, status] = &mut comparisons;
     let (span, in_flight, connections) = (Duration::from_secs(args.seconds), args.in_flight, args.connections);
     for _ in 0..args.rounds {
-        let ours = measure(grpc_buyers(&cluster, &showtimes[..1], in_flight), span).await.per_second;
-        several.rounds.push((measure(grpc_buyers(&cluster, &showtimes, in_flight), span).await.per_second, ours));
+        let ours = async |showtimes, buyers| measure(grpc_buyers(&cluster, showtimes, buyers), span).await;
+        let in_one = async || ours(&showtimes[..1], in_flight).await.per_second;
+        several.rounds.push((ours(&showtimes, in_flight).await.per_second, in_one().await));
         if let Some(redis) = &redis {
-            to_redis.rounds.push((ours, measure(redis.buyers(in_flight).await, span).await.per_second));
+            to_redis.rounds.push((in_one().await, measure(redis.buyers(in_flight).await, span).await.per_second));
         }
         if let Some(postgres) = &postgres {
-            to_postgres.rounds.push((ours, postgres.measure(in_flight, span)));
+            to_postgres.rounds.push((in_one().await, postgres.measure(in_flight, span)));
         }
         if let Some(etcd) = &etcd {
-            let ours_alone = measure(grpc_buyers(&cluster, &showtimes[..1], 1), span).await.p50;
-            alone.rounds.push((millis(ours_alone), millis(measure(etcd.buyers(1), span).await.p50)));
-            to_etcd.rounds.push((ours, measure(etcd.buyers(in_flight), span).await.per_second));
+            let lone = ours(&showtimes[..1], 1).await.p50;
+            alone.rounds.push((millis(lone), millis(measure(etcd.buyers(1), span).await.p50)));
+            to_etcd.rounds.push((in_one().await, measure(etcd.buyers(in_flight), span).await.per_second));
         }
         let repeated = async |address, path: &str, body| {
             measure(Repeater::many(address, path, body, connections).await, span).await.per_second
@@ -96,6 +97,7 @@ pub(crate) async fn run(args: &Sizes) {
         status.rounds.push((repeated(gateway.address, &sale.path("queue"), "").await, constants));
     }
     println!("{}", report::table(&comparisons));
+    println!("Half of the holds are releases: both count, on both sides.");
     let path = target_directory().join("peers.svg");
     std::fs::write(&path, report::plot(&comparisons).expect("a text takes it")).expect("a file");
     println!("The plot is in {}.", path.display());
