@@ -241,6 +241,8 @@ fn house() {
     let layout = codec::encode(&*layout(200, 100));
     // A node decodes the layout from each command, so that no two share it.
     let map = || Arc::new(codec::decode::<SeatMap>(&layout).expect("it was encoded"));
+    // Equal maps would be shared.
+    let map_of = |show: u64| Arc::new(SeatMap { name: format!("House {show}"), ..Arc::unwrap_or_clone(map()) });
     let tell = |of: &str, count: u64, before: u64| {
         println!("memory: {:.0} bytes {of}", (resident() - before) as f64 / count as f64);
     };
@@ -280,7 +282,7 @@ fn house() {
             ShardCommand::CreateShowtime(CreateShowtime {
                 showtime: ShowtimeId::new(GROUP, show),
                 organisation: OrganisationId(1),
-                seat_map: map(),
+                seat_map: map_of(show),
                 prices: vec![Money { amount: 5_000, currency: Currency(*b"EUR") }],
                 sale: sale.clone(),
                 draw_secret: [7; 32],
@@ -289,7 +291,7 @@ fn house() {
         (1..=SHOWS).for_each(|show| ask(&mut shard, 0, vec![create(show)]));
         shard.drain_dirty();
         if !has_history {
-            tell("a seat of a show", SHOWS * SEATS, before);
+            tell("a seat of a venue's first show", SHOWS * SEATS, before);
         }
 
         let before = resident();

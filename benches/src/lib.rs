@@ -6,4 +6,5 @@
 //! - `engine_longest`: how long the longest single commands take.
 //! - `wal`: a durable append, compared with the bare `fdatasync` of the same disk.
 //! - `cluster`: three processes of the binary of this tree, which it builds. Durable holds, from the death of a leader
-//!   to the next hold, the CPU of idle groups, and disk use.
+//!   to the next hold, the CPU of idle groups, and disk use. With gateways: a profile, other programs beside ours, an
+//!   opening, a whole night, and growth. `docs/performance.md` has the figures.

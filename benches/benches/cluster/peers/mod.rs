@@ -36,6 +36,8 @@ pub(crate) struct Sizes {
 }
 
 const GROUPS: u32 = 8;
+/// After this time the nodes have written the checkpoints of a load, which must not count against the next.
+const CHECKPOINT_PAUSE_MAX: Duration = Duration::from_secs(3);
 
 fn or_skipped<T>(peer: Option<T>, name: &str, package: &str) -> Option<T> {
     if peer.is_none() {
@@ -73,9 +75,14 @@ pub(crate) async fn run(args: &Sizes) {
     let [to_etcd, alone, to_postgres, to_redis, several, over_http, status] = &mut comparisons;
     let (span, in_flight, connections) = (Duration::from_secs(args.seconds), args.in_flight, args.connections);
     for _ in 0..args.rounds {
-        let ours = async |showtimes, buyers| measure(grpc_buyers(&cluster, showtimes, buyers), span).await;
+        let ours = async |showtimes, buyers| {
+            let measured = measure(grpc_buyers(&cluster, showtimes, buyers), span).await;
+            tokio::time::sleep(CHECKPOINT_PAUSE_MAX).await;
+            measured
+        };
         let in_one = async || ours(&showtimes[..1], in_flight).await.per_second;
-        several.rounds.push((ours(&showtimes, in_flight).await.per_second, in_one().await));
+        let one = in_one().await;
+        several.rounds.push((ours(&showtimes, in_flight).await.per_second, one));
         if let Some(redis) = &redis {
             to_redis.rounds.push((in_one().await, measure(redis.buyers(in_flight).await, span).await.per_second));
         }
@@ -93,6 +100,7 @@ pub(crate) async fn run(args: &Sizes) {
         let echoes = repeated(bare, "/echo", r#"{"seats":["101-1-1"]}"#).await;
         let holds = measure(HttpBuyer::many(&gateway, &sale, connections).await, span).await.per_second;
         over_http.rounds.push((holds, echoes));
+        tokio::time::sleep(CHECKPOINT_PAUSE_MAX).await;
         let constants = repeated(bare, "/status", "").await;
         status.rounds.push((repeated(gateway.address, &sale.path("queue"), "").await, constants));
     }

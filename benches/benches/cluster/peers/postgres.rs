@@ -34,7 +34,8 @@ pub(super) struct Postgres {
 impl Postgres {
     /// `None` if it is not installed.
     pub(super) async fn start(directory: &Path) -> Option<Self> {
-        let programs = find("initdb")?.parent()?.to_owned();
+        // Only some of its programs may have links on `PATH`.
+        let programs = find("initdb")?.canonicalize().ok()?.parent()?.to_owned();
         let data = crate::processes::directory();
         let is_root = rustix::process::geteuid().is_root();
         if is_root {
