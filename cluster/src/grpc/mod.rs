@@ -433,22 +433,41 @@ impl Cluster for GrpcCluster {
     }
 
     fn watch(&self, group: GroupId, from: Sequence) -> BoxStream<'static, Result<EventRecord, WatchError>> {
-        let channel = self.connector.channel(&self.next_seed());
-        let interrupted = |reason: String| futures::stream::iter([Err(WatchError::Interrupted(reason))]).boxed();
-        let channel = match channel {
-            Ok(channel) => channel,
-            Err(error) => return interrupted(error.to_string()),
-        };
+        let first = self.next_seed();
+        let mut seeds = self.seeds();
+        let place = seeds.iter().position(|seed| *seed == first).unwrap_or(0);
+        seeds.rotate_left(place);
+        let connector = self.connector.clone();
         let opened = async move {
-            let mut client = AccessClient::new(channel).max_decoding_message_size(MESSAGE_LEN_MAX);
-            let request = v1::WatchRequest { group: group.0, from };
-            match tokio::time::timeout(SESSION_TIMEOUT, client.watch(with_level(request))).await {
-                Ok(Ok(stream)) => {
-                    stream.into_inner().map(Some).chain(futures::stream::iter([None])).flat_map(unpack).boxed()
+            let mut reason = "no node is known".to_owned();
+            // Not every node has the group. Those that refuse are passed at once, since the caller pauses between attempts.
+            for seed in seeds {
+                let channel = match connector.channel(&seed) {
+                    Ok(channel) => channel,
+                    Err(error) => {
+                        reason = error.to_string();
+                        continue;
+                    }
+                };
+                let mut client = AccessClient::new(channel).max_decoding_message_size(MESSAGE_LEN_MAX);
+                let request = v1::WatchRequest { group: group.0, from };
+                match tokio::time::timeout(SESSION_TIMEOUT, client.watch(with_level(request))).await {
+                    Ok(Ok(stream)) => {
+                        return stream
+                            .into_inner()
+                            .map(Some)
+                            .chain(futures::stream::iter([None]))
+                            .flat_map(unpack)
+                            .boxed();
+                    }
+                    Ok(Err(status)) => reason = status.message().to_owned(),
+                    Err(_) => {
+                        reason = "the node gave no answer in time".to_owned();
+                        break;
+                    }
                 }
-                Ok(Err(status)) => interrupted(status.message().to_owned()),
-                Err(_) => interrupted("the node gave no answer in time".to_owned()),
             }
+            futures::stream::iter([Err(WatchError::Interrupted(reason))]).boxed()
         };
         futures::stream::once(opened).flatten().boxed()
     }

@@ -72,7 +72,9 @@ fn ahead(now: Timestamp, nodes: &[NodeReach]) -> Option<i64> {
     let theirs = nodes.iter().filter_map(|node| node.clock);
     let mut ahead: Vec<i64> = theirs.map(|theirs| now.0.cast_signed().saturating_sub(theirs.0.cast_signed())).collect();
     ahead.sort_unstable();
-    ahead.get(ahead.len().saturating_sub(1) / 2).copied()
+    // Of two in the middle the nearer counts: one wild clock of two must not carry this one along.
+    let middle = [ahead.len().saturating_sub(1) / 2, ahead.len() / 2];
+    middle.into_iter().filter_map(|at| ahead.get(at).copied()).min_by_key(|ahead| ahead.unsigned_abs())
 }
 
 /// Compares the clock with those of the nodes for as long as the gateway exists. Logs when it is off, and when it is

@@ -1,10 +1,12 @@
 //! Tokens whose signatures were found good, so that the next request with one costs a look-up.
 
+use super::ring::KeyRing;
 use super::verify::Verified;
 use lru::LruCache;
 use parking_lot::Mutex;
 use sha2::{Digest, Sha256};
 use std::num::NonZeroUsize;
+use std::ops::Deref;
 use std::time::Duration;
 use vestibule_engine::Timestamp;
 
@@ -12,6 +14,26 @@ use vestibule_engine::Timestamp;
 const PARTS: usize = 16;
 /// A quarter of a million tokens in all, in about 50 MB. The one that was not used for the longest time goes first.
 const PART_LEN_MAX: NonZeroUsize = NonZeroUsize::new(16_384).expect("it is not 0");
+
+/// The keys, and the tokens that they are known to have signed. When the keys change, all tokens are checked again.
+pub(crate) struct Keys {
+    ring: KeyRing,
+    pub(super) believed: Believed,
+}
+
+impl From<KeyRing> for Keys {
+    fn from(ring: KeyRing) -> Self {
+        Self { ring, believed: Believed::default() }
+    }
+}
+
+impl Deref for Keys {
+    type Target = KeyRing;
+
+    fn deref(&self) -> &KeyRing {
+        &self.ring
+    }
+}
 
 /// By the SHA-256 of the whole token: no token is kept, and how long a look-up takes says nothing about one.
 pub(super) struct Believed([Mutex<LruCache<[u8; 32], Verified>>; PARTS]);

@@ -1,5 +1,6 @@
 //! Makes and checks tokens, with the keys that all gateways share.
 
+use super::believed::Keys;
 use super::caller::{Caller, Grant};
 use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, SIGNED_IN, TICKET, mark};
 use super::ring::{KeyRing, make_keys};
@@ -38,7 +39,7 @@ pub(crate) struct Tokens {
     config: Arc<GatewayConfig>,
     known: RwLock<Option<LoadedKeys>>,
     /// By when the keys were loaded that are out of date.
-    loading: Flights<Option<Instant>, Arc<KeyRing>>,
+    loading: Flights<Option<Instant>, Arc<Keys>>,
     refreshing: AtomicBool,
     /// Whether every gateway accepts a cookie that is signed with Ed25519.
     has_quick_cookies: AtomicBool,
@@ -59,7 +60,7 @@ pub(crate) struct PlaceGrant {
 
 #[derive(Clone)]
 struct LoadedKeys {
-    ring: Arc<KeyRing>,
+    ring: Arc<Keys>,
     loaded_at: Instant,
 }
 
@@ -85,7 +86,7 @@ impl Tokens {
     }
 
     /// The keys, loaded at the first call. Old keys are returned too, and refreshed in the background.
-    pub(crate) async fn ring(self: &Arc<Self>) -> Result<Arc<KeyRing>, Fault> {
+    pub(crate) async fn ring(self: &Arc<Self>) -> Result<Arc<Keys>, Fault> {
         let known = self.known.read().clone();
         let Some(known) = known else {
             return self.load(None).await;
@@ -105,12 +106,12 @@ impl Tokens {
     }
 
     /// Loads the keys from the directory, unless another task has done so since `seen`.
-    async fn load(self: &Arc<Self>, seen: Option<Instant>) -> Result<Arc<KeyRing>, Fault> {
+    async fn load(self: &Arc<Self>, seen: Option<Instant>) -> Result<Arc<Keys>, Fault> {
         let tokens = Arc::clone(self);
         self.loading.join(seen, || async move { tokens.read(seen).await }).await
     }
 
-    async fn read(&self, seen: Option<Instant>) -> Result<Arc<KeyRing>, Fault> {
+    async fn read(&self, seen: Option<Instant>) -> Result<Arc<Keys>, Fault> {
         if let Some(known) = self.known.read().clone()
             && seen != Some(known.loaded_at)
         {
@@ -151,7 +152,7 @@ impl Tokens {
         let known = self.known.read().as_ref().map(|known| Arc::clone(&known.ring));
         let ring = match known.filter(|ring| ring.is_of(&keys)) {
             Some(ring) => ring,
-            None => Arc::new(KeyRing::new(&keys).map_err(Fault::internal)?),
+            None => Arc::new(KeyRing::new(&keys).map_err(Fault::internal)?.into()),
         };
         *self.known.write() = Some(LoadedKeys { ring: Arc::clone(&ring), loaded_at: Instant::now() });
         Ok(ring)
@@ -180,7 +181,7 @@ impl Tokens {
     }
 
     /// A token that has expired with its show, if that show was moved and is not over yet.
-    async fn outlived(&self, ring: &KeyRing, token: &str) -> Result<Option<Verified>, Fault> {
+    async fn outlived(&self, ring: &Keys, token: &str) -> Result<Option<Verified>, Fault> {
         let verified = verify(token, ring, &self.config.issuer, self.clock.now(), Duration::from_secs(LIFE_SECS_MAX));
         let Some(verified) = verified.ok().filter(|verified| self.config.guests || !verified.caller.is_guest) else {
             return Ok(None);
@@ -194,7 +195,7 @@ impl Tokens {
         Ok(ends.filter(|ends| *ends > self.now_secs()).map(|expires_at| Verified { expires_at, ..verified }))
     }
 
-    fn check(&self, ring: &KeyRing, token: &str) -> Result<Verified, TokenFault> {
+    fn check(&self, ring: &Keys, token: &str) -> Result<Verified, TokenFault> {
         let (now, leeway) = (self.clock.now(), self.config.token_leeway);
         let known = if token.len() > TOKEN_LEN_MAX { None } else { ring.believed.get(token, now, leeway) };
         let verified = match known {
@@ -233,7 +234,7 @@ impl Tokens {
     }
 
     /// Signs with Ed25519. The token is remembered, since it usually comes back with the next request.
-    fn sign_quickly(&self, ring: &KeyRing, claims: &Claims) -> Result<String, Fault> {
+    fn sign_quickly(&self, ring: &Keys, claims: &Claims) -> Result<String, Fault> {
         let token = ring.sign_ticket(claims).map_err(Fault::internal)?;
         let GatewayConfig { issuer, token_leeway, .. } = &*self.config;
         if let Ok(verified) = believe(claims, KeyAlgorithm::Ed25519, issuer, self.clock.now(), *token_leeway) {

@@ -1,6 +1,5 @@
 //! The token keys: made once for the whole cluster, stored in the directory, used to sign and to check.
 
-use super::believed::Believed;
 use super::claims::{CHANNEL, Claims};
 use aws_lc_rs::encoding::{AsDer, Pkcs8V1Der};
 use aws_lc_rs::hmac::{self, HMAC_SHA256};
@@ -56,8 +55,6 @@ pub(crate) struct KeyRing {
     jwks: String,
     /// What it was made from.
     keys: Vec<TokenKey>,
-    /// Tokens that these keys have signed. When the keys change, so does the ring, and all tokens are checked again.
-    pub(super) believed: Believed,
 }
 
 /// The key that checks tokens with one `kid`. It has exactly one algorithm.
@@ -156,7 +153,6 @@ impl KeyRing {
             codes: codes.into_iter().map(key_of).collect(),
             jwks: json!({"keys": jwks}).to_string(),
             keys: keys.to_vec(),
-            believed: Believed::default(),
         })
     }
 

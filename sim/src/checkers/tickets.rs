@@ -6,10 +6,11 @@
 //! others are compared by the last event that they include.
 
 use super::{Checker, Look};
+use crate::history::Ask;
 use crate::visits::{Deed, Event, LineSeen, Said, TicketSeen, Visit};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use vestibule_client::TicketState;
-use vestibule_engine::{ShowtimeId, TicketId, UserId};
+use vestibule_engine::{ShardCommand, ShowtimeId, TicketId, UserId};
 
 /// The visitor, the gateway with its life, and the showtime.
 type Looker = (String, (usize, u64), ShowtimeId);
@@ -25,6 +26,8 @@ pub struct Tickets {
     /// Looks at each line, by sequence.
     lines: BTreeMap<ShowtimeId, BTreeMap<u64, LineSeen>>,
     last: BTreeMap<Looker, u64>,
+    /// Lines that were opened early, and then told to wait. They show no places, also to those who stay called or inside.
+    undone: BTreeSet<ShowtimeId>,
 }
 
 impl Tickets {
@@ -39,7 +42,11 @@ impl Tickets {
         }
         let Some(place) = seen.place else {
             let has_turn = matches!(seen.state, TicketState::Called | TicketState::Shopping | TicketState::Done);
-            return if has_turn { Err(format!("{id} is {:?} without a place", seen.state)) } else { Ok(()) };
+            return if has_turn && !self.undone.contains(&id.showtime) {
+                Err(format!("{id} is {:?} without a place", seen.state))
+            } else {
+                Ok(())
+            };
         };
         let known = *self.places.entry(id).or_insert(place);
         if known != place {
@@ -99,6 +106,14 @@ impl Checker for Tickets {
     }
 
     fn observe(&mut self, look: &Look) -> Result<(), String> {
+        for told in look.played.iter().flat_map(|played| &played.commands) {
+            if let Ask::Shard(command) = &told.ask
+                && let ShardCommand::AwaitOpening(ask) = &**command
+                && told.reply.result.is_ok()
+            {
+                self.undone.insert(ask.showtime);
+            }
+        }
         for event in &look.visits {
             let Event::Ended { visit, said, through, .. } = event else { continue };
             let checked = match (&visit.deed, said, visit.user) {

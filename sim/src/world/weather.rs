@@ -19,6 +19,8 @@ pub(super) struct Weather {
     leaders: BTreeMap<(GroupId, u64, NodeId), Duration>,
     /// Nodes that run without a fault.
     well_since: BTreeMap<NodeId, Duration>,
+    /// Those that have a replica of a group. One whose checkpoint was damaged has none until it has fetched another.
+    hosts_since: BTreeMap<(GroupId, NodeId), Duration>,
     /// The operator has nothing to do.
     idle_since: Option<Duration>,
     next: Duration,
@@ -36,6 +38,8 @@ impl Weather {
         let is_well = |node: &NodeId| plant.machines[node].node().is_some() && !troubled.contains(&host_name(*node));
         let well = plant.machines.keys().filter(|node| is_well(node));
         self.well_since = well.map(|node| (*node, self.well_since.get(node).copied().unwrap_or(look.at))).collect();
+        let hosts = look.nodes.iter().flat_map(|(node, seen)| seen.groups.keys().map(move |group| (*group, *node)));
+        self.hosts_since = hosts.map(|host| (host, self.hosts_since.get(&host).copied().unwrap_or(look.at))).collect();
         self.idle_since = (!plant.operator.is_busy()).then(|| self.idle_since.unwrap_or(look.at));
         // Of several leaders the last is that of the highest term.
         let leaders: BTreeMap<_, _> =
@@ -43,7 +47,10 @@ impl Weather {
         let led = leaders.into_iter().filter_map(|(group, (node, since))| {
             let mut quorums = look.nodes[&node].groups[&group].quorums.iter();
             let since = since.max(self.idle_since?).max(*self.well_since.get(&node)?);
-            Some((group, quorums.try_fold(since, |since, voters| Some(since.max(self.majority_since(voters)?)))?))
+            Some((
+                group,
+                quorums.try_fold(since, |since, voters| Some(since.max(self.majority_since(group, voters)?)))?,
+            ))
         });
         self.health.led_since = led.collect();
         let is_calm = troubled.is_empty()
@@ -55,9 +62,10 @@ impl Weather {
         self.health.calm_since = is_calm.then_some(since);
     }
 
-    /// Since when the same majority of these has been well.
-    fn majority_since(&self, voters: &BTreeSet<NodeId>) -> Option<Duration> {
-        let mut times: Vec<Duration> = voters.iter().filter_map(|voter| self.well_since.get(voter).copied()).collect();
+    /// Since when the same majority of these has been well, and has had the group.
+    fn majority_since(&self, group: GroupId, voters: &BTreeSet<NodeId>) -> Option<Duration> {
+        let since = |voter: &NodeId| Some(*self.well_since.get(voter)?.max(self.hosts_since.get(&(group, *voter))?));
+        let mut times: Vec<Duration> = voters.iter().filter_map(since).collect();
         times.sort_unstable();
         times.get(voters.len() / 2).copied()
     }

@@ -406,7 +406,9 @@ impl Model {
         // Bought through its channel, a seat loses its block.
         self.show_mut(showtime).lift(&before.places.seats);
         if let Some(number) = before.ticket {
-            self.show_mut(showtime).tickets[number.0 as usize - 1].has_bought = true;
+            // A late payment counts for no later session.
+            let ticket = &mut self.show_mut(showtime).tickets[number.0 as usize - 1];
+            ticket.has_bought |= matches!(ticket.at, At::Shopping(_));
         }
         if before.state == OrderState::PendingPayment {
             self.drop_order_hold(id);
