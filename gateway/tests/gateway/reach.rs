@@ -148,4 +148,12 @@ async fn a_gateway_says_which_nodes_it_does_not_reach_and_that_its_clock_is_off(
     assert_eq!(figure(&world, "vestibule_gateway_node_unreached{node=\"2\"}").await, 1);
     assert_eq!(figure(&world, "vestibule_gateway_node_unreached{node=\"3\"}").await, 0);
     assert_eq!(figure(&world, "vestibule_gateway_clock_ahead_milliseconds").await, -8_000);
+
+    // Of two clocks, the wild one does not count.
+    for wild in [START - 3_600_000, START + 3_600_000] {
+        let mut other = node(2);
+        other.clock = Some(Timestamp(wild));
+        *world.cluster.reach.lock() = vec![node(1), other];
+        assert_eq!(figure(&world, "vestibule_gateway_clock_ahead_milliseconds").await, -8_000);
+    }
 }
