@@ -10,10 +10,17 @@ const SETTLING: Duration = Duration::from_secs(2);
 /// How late something may be: clocks are a little off, and an entry has to be agreed on.
 const LATE_MAX: Duration = Duration::from_millis(750);
 
-pub(super) fn check(now: Duration, health: &Health, due: &BTreeMap<GroupId, Timestamp>) -> Result<(), String> {
+/// `election` is how long one may take: a leader that offers its leadership proposes nothing more, and if the offer fails
+/// it is still taken for the leader until the next is elected.
+pub(super) fn check(
+    now: Duration,
+    election: Duration,
+    health: &Health,
+    due: &BTreeMap<GroupId, Timestamp>,
+) -> Result<(), String> {
     for (group, since) in &health.led_since {
         if let Some(due) = due.get(group).map(|due| time_of(*due))
-            && now > due.max(*since + SETTLING) + LATE_MAX
+            && now > due.max(*since + SETTLING) + LATE_MAX + election
         {
             let (late, led) = (now - due, now - *since);
             return Err(format!(
@@ -34,7 +41,7 @@ mod tests {
         let due = BTreeMap::from([(GroupId(1), Timestamp(EPOCH.as_millis() as u64 + 10_000))]);
         let check = |now, led_since: Option<u64>| {
             let led_since = led_since.map(|since| (GroupId(1), Duration::from_millis(since))).into_iter().collect();
-            check(Duration::from_millis(now), &Health { led_since, ..Health::default() }, &due)
+            check(Duration::from_millis(now), Duration::ZERO, &Health { led_since, ..Health::default() }, &due)
         };
         check(10_750, Some(0)).expect("in time");
         check(10_751, Some(0)).expect_err("late");

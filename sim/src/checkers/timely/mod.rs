@@ -25,13 +25,19 @@ pub(crate) struct Health {
 
 /// The checkers of lateness.
 pub(crate) struct Timely {
+    /// The longest that an election takes.
+    election: Duration,
     fresh: fresh::Fresh,
     pub(crate) refunds: refunds::Refunds,
 }
 
 impl Timely {
     pub(crate) fn new(options: &Options) -> Self {
-        Self { fresh: fresh::Fresh::new(&options.web.gateway), refunds: refunds::Refunds::default() }
+        Self {
+            election: 2 * options.election.1,
+            fresh: fresh::Fresh::new(&options.web.gateway),
+            refunds: refunds::Refunds::default(),
+        }
     }
 
     /// Checks the world after a step. `due` says when the next thing falls due in each group, by a replay of its log.
@@ -42,7 +48,7 @@ impl Timely {
         due: &BTreeMap<GroupId, Timestamp>,
     ) -> Result<(), Violation> {
         let by = |checker| move |what| Violation { checker, what };
-        deadlines::check(look.at, health, due).map_err(by("deadlines"))?;
+        deadlines::check(look.at, self.election, health, due).map_err(by("deadlines"))?;
         self.fresh.observe(look, health).map_err(by("fresh"))?;
         self.refunds.observe(look, health).map_err(by("refunds"))
     }
