@@ -30,11 +30,11 @@ const LOOK_INTERVAL: std::time::Duration = std::time::Duration::from_secs(3_600)
 
 /// Renews the requested certificates in good time, until the process is asked to stop.
 pub(crate) async fn keep_renewing(args: &CertsArgs) -> anyhow::Result<ExitCode> {
-    let mut stop = std::pin::pin!(crate::asked_to_stop());
+    let mut stop = std::pin::pin!(crate::asked_to_stop()?);
     loop {
         make(args)?;
-        if let Ok(asked) = tokio::time::timeout(LOOK_INTERVAL, &mut stop).await {
-            return asked.map(|()| ExitCode::SUCCESS);
+        if tokio::time::timeout(LOOK_INTERVAL, &mut stop).await.is_ok() {
+            return Ok(ExitCode::SUCCESS);
         }
     }
 }

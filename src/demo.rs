@@ -86,6 +86,7 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
             tracing::warn!(%error, "the shows of the demo have no pictures");
         }
     }
+    let asked_to_stop = asked_to_stop()?;
     announce(&args, &url, &token, &remembered, on_sale.as_ref(), sign_in.as_ref(), root)?;
     if args.open
         && let Err(error) = open::that_detached(&url)
@@ -95,7 +96,7 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
 
     let failed = nodes.iter().map(|running| Box::pin(running.node.failed()));
     let failure = tokio::select! {
-        stop = asked_to_stop() => { stop?; None }
+        () = asked_to_stop => None,
         (reason, at, _) = futures::future::select_all(failed) => Some((at + 1, reason)),
     };
     if let Some((id, reason)) = failure {

@@ -119,15 +119,11 @@ pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
     cluster.shuffle(SystemIds.draw() as u64);
     let gateway = connect_by(cluster, config, &args.nodes, payments(&args), &args.admin)?;
     let gateway = for_crowds(gateway, &args.crowd)?;
+    let asked_to_stop = asked_to_stop()?;
     let listener = listen(args.http)?;
     let gateway = found_at(gateway, &args.public_url, listener.local_addr()?)?.with_drand(&args.drand_urls)?;
     tracing::info!(http = %args.http, "the gateway is up");
-    serve(listener, gateway, async {
-        if let Err(error) = asked_to_stop().await {
-            tracing::error!(%error, "signals cannot be received");
-        }
-    })
-    .await;
+    serve(listener, gateway, asked_to_stop).await;
     Ok(ExitCode::SUCCESS)
 }
 

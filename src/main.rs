@@ -36,6 +36,7 @@ mod sale;
 mod security;
 mod verify;
 
+use anyhow::Context;
 use clap::Parser;
 use cli::{Cli, Command, LogFormat};
 use rustix::fs::Mode;
@@ -111,13 +112,15 @@ fn start_logging(filter: &str, format: LogFormat) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Resolves when the process is told to stop: Ctrl-C or SIGTERM.
-async fn asked_to_stop() -> anyhow::Result<()> {
-    let mut interrupt = signal(SignalKind::interrupt())?;
-    let mut terminate = signal(SignalKind::terminate())?;
-    tokio::select! {
-        _ = interrupt.recv() => {}
-        _ = terminate.recv() => {}
-    }
-    Ok(())
+/// Resolves when the process is told to stop: Ctrl-C or SIGTERM. From this call on they no longer kill the process, so
+/// call it before the process says that it is ready.
+fn asked_to_stop() -> anyhow::Result<impl Future<Output = ()>> {
+    let mut interrupt = signal(SignalKind::interrupt()).context("signals cannot be received")?;
+    let mut terminate = signal(SignalKind::terminate()).context("signals cannot be received")?;
+    Ok(async move {
+        tokio::select! {
+            _ = interrupt.recv() => {}
+            _ = terminate.recv() => {}
+        }
+    })
 }

@@ -194,6 +194,7 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
         tokio::spawn(metrics::serve(listener, figures.clone()));
     }
     let running = start(config(&args), memory(&args), Arc::new(SystemClock), &args.data, listener, &security).await?;
+    let asked_to_stop = asked_to_stop()?;
     figures.get_or_init(|| running.node.metrics());
     security.mind_certificates();
     let recovery = &running.node.recovery;
@@ -206,7 +207,7 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
         "the node has opened its data, and looks for the others"
     );
     tokio::select! {
-        stop = asked_to_stop() => stop?,
+        () = asked_to_stop => {}
         reason = running.node.failed() => {
             // Nothing is flushed and no request answered any more: the log decides what is durable.
             tracing::error!(node = args.id, reason, "the node cannot go on");
