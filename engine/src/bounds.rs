@@ -29,6 +29,8 @@ pub(crate) struct Bounds {
     /// recognised when it is reported again. A provider that takes money for one order so often does not work as it
     /// should, and somebody has to find out.
     pub(crate) successes_max: u64,
+    /// The most transactions of an order.
+    pub(crate) transactions_max: usize,
     /// How many places of the draw one step of admission computes, to find those of tickets that were given up before
     /// the draw.
     pub(crate) look_ups_per_step: usize,
@@ -83,6 +85,7 @@ impl Bounds {
         spare_orders_max: 100,
         payments_listed_max: 100,
         successes_max: 10_000,
+        transactions_max: 200,
         look_ups_per_step: 512,
         waitlist_len_max: 1_000_000,
         offers_per_step: 64,
@@ -115,6 +118,7 @@ impl Bounds {
         spare_orders_max: 10,
         payments_listed_max: 3,
         successes_max: 250,
+        transactions_max: 5,
         look_ups_per_step: 4,
         waitlist_len_max: 500,
         offers_per_step: 3,

@@ -527,6 +527,20 @@ pub enum Event {
         /// Of which event.
         event: EventId,
     },
+    /// `showtimes.transfer.changed`: buyers can pay by bank transfer on these terms, or no longer.
+    TransferOffered {
+        /// How long orders wait.
+        terms: Option<crate::TransferTerms>,
+    },
+    /// `orders.transfer.awaited`: an order waits for a bank transfer.
+    TransferAwaited {
+        /// Which.
+        order: OrderId,
+        /// Its hold, which ends with it.
+        hold: HoldId,
+        /// Its new deadline.
+        pay_by: Timestamp,
+    },
 }
 
 impl Event {
@@ -600,6 +614,8 @@ impl Event {
             Self::ShowtimeCanceled { .. } => "showtimes.canceled",
             Self::PricesChanged { .. } => "showtimes.prices.changed",
             Self::ShowtimeMoved { .. } => "showtimes.moved",
+            Self::TransferOffered { .. } => "showtimes.transfer.changed",
+            Self::TransferAwaited { .. } => "orders.transfer.awaited",
         }
     }
 }

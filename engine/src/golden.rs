@@ -124,6 +124,8 @@ fn variants_are_numbered_as_in_version_1() {
         numbered::<ShardQuery>(),
         numbered::<ShowtimeState>(),
         numbered::<TicketState>(),
+        numbered::<crate::TransactionKind>(),
+        numbered::<crate::TransactionState>(),
     ];
     check("variants-v1.txt", fixture, &lines.concat());
 }

@@ -72,6 +72,7 @@ mod spelling;
 pub mod status;
 mod table;
 pub mod time;
+pub mod transaction;
 #[cfg(test)]
 mod transcript;
 
@@ -96,3 +97,4 @@ pub use shard::Shard;
 pub use spelling::plain;
 pub use status::*;
 pub use time::*;
+pub use transaction::*;

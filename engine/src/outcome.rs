@@ -2,7 +2,7 @@
 
 use crate::{
     BlockView, EventId, HoldView, OfferId, OrderView, OrganisationId, PassKey, PaymentId, Role, Sale, SeatId,
-    ShowtimeId, ShowtimeRecord, TicketView, Timestamp, TokenKey, UserId, VenueId,
+    ShowtimeId, ShowtimeRecord, TicketView, Timestamp, TokenKey, Transaction, UserId, VenueId,
 };
 use serde::{Deserialize, Serialize};
 
@@ -139,5 +139,10 @@ pub enum Outcome {
     SeatsUnblocked {
         /// How they were blocked, each with those of the seats that it had.
         blocks: Vec<BlockView>,
+    },
+    /// A payment, a refund or a dispute.
+    Transacted {
+        /// As it is now.
+        transaction: Box<Transaction>,
     },
 }

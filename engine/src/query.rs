@@ -2,15 +2,17 @@
 
 mod amended;
 mod directory;
+mod money;
 mod office;
 mod views;
 
 use crate::{
-    Calls, CategoryId, EventId, HoldId, Money, OfferId, OrderId, OrderState, OrganisationId, Picture, RefundPart,
-    Refusal, RequestId, SeatId, SeatMap, Sequence, ShowtimeId, TicketNumber, Timestamp, UserId,
+    Calls, CategoryId, EventId, HoldId, Money, OfferId, OrderId, OrderState, OrganisationId, PaymentId, Picture,
+    RefundPart, Refusal, RequestId, SeatId, SeatMap, Sequence, ShowtimeId, TicketNumber, Timestamp, UserId,
 };
 pub use amended::*;
 pub use directory::*;
+pub use money::*;
 pub use office::*;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -162,6 +164,14 @@ pub enum ShardQuery {
     Demand(ShowtimeId),
     /// What organisers did to an order since its group has level 3: [`ShardAnswer::OrderNotes`].
     OrderNotes(OrderId),
+    /// An order with its transactions: [`ShardAnswer::Money`].
+    Money(OrderId),
+    /// Orders with a payment or refund under way: [`ShardAnswer::MoneyDue`].
+    MoneyDue(MoneyFilter),
+    /// The transactions that have these references, up to [`REFERENCES_MAX`]: [`ShardAnswer::Referenced`].
+    Referenced(Vec<String>),
+    /// The money of an organisation that moved in a span of time: [`ShardAnswer::Ledger`].
+    Ledger(LedgerFilter),
 }
 
 /// Which orders are wanted. All conditions must hold.
@@ -278,6 +288,19 @@ pub enum ShardAnswer {
     Demand(Option<Box<Demand>>),
     /// To [`ShardQuery::OrderNotes`]: the last 20, the oldest first.
     OrderNotes(Vec<OrderNote>),
+    /// To [`ShardQuery::Money`].
+    Money(Option<Box<MoneyView>>),
+    /// To [`ShardQuery::MoneyDue`].
+    MoneyDue(MoneyPage),
+    /// To [`ShardQuery::Referenced`]: for each reference in turn, the first transaction that has it.
+    Referenced(Vec<Option<(OrderId, PaymentId)>>),
+    /// To [`ShardQuery::Ledger`].
+    Ledger {
+        /// Those of the newest order first.
+        lines: Vec<LedgerLine>,
+        /// Where the next page begins, if there is one. An empty page can have a next one too.
+        next: Option<OrderId>,
+    },
 }
 
 /// The sales of a showtime, by the day of the order.

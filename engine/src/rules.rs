@@ -92,6 +92,9 @@ pub struct Rules {
     pub codes_pass_full_lines: bool,
     /// Gateways sign the cookies of guests with Ed25519. Without this rule they use RSA, since older ones accept no other.
     pub signs_cookies_with_ed25519: bool,
+    /// A late payment goes back if its order was cancelled or its sale has closed. Without this rule it buys seats that are
+    /// still free.
+    pub ends_are_final: bool,
 }
 
 impl Rules {
@@ -130,6 +133,7 @@ impl Rules {
             keeps_order_notes: is_third,
             codes_pass_full_lines: is_third,
             signs_cookies_with_ed25519: is_third,
+            ends_are_final: is_third,
         }
     }
 }

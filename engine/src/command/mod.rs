@@ -7,10 +7,14 @@ mod amend;
 mod directory;
 mod draft;
 mod group;
+mod money;
+mod order;
 mod shard;
 
 pub use amend::*;
 pub use directory::*;
 pub use draft::*;
 pub use group::*;
+pub use money::*;
+pub use order::*;
 pub use shard::*;

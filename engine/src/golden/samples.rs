@@ -147,6 +147,25 @@ pub(super) fn outcomes() -> Vec<Outcome> {
         Outcome::SeatsUnblocked {
             blocks: vec![BlockView { reason: text(), channel: Some(text()), seats: vec![SeatId(1), SeatId(70_000)] }],
         },
+        Outcome::Transacted {
+            transaction: Box::new(Transaction {
+                state: TransactionState::Failed,
+                of: Some(PaymentId(1)),
+                moved_at: Some(Timestamp(2)),
+                returned_at: Some(Timestamp(3)),
+                reference: "re_1".into(),
+                charge: "pi_1".into(),
+                url: "https://pay.example".into(),
+                memo: text(),
+                ..Transaction::new(
+                    PaymentId(2),
+                    TransactionKind::Refund,
+                    "stripe",
+                    Money::zero(Currency(*b"EUR")),
+                    Timestamp(1),
+                )
+            }),
+        },
     ]
 }
 
@@ -238,5 +257,7 @@ pub(super) fn events() -> Vec<Event> {
         Event::ShowtimeCanceled { reason: "Storm".into() },
         Event::PricesChanged { prices: vec![crate::Money { amount: 4_500, currency: crate::Currency(*b"EUR") }] },
         Event::ShowtimeMoved { showtime, event: crate::EventId(3) },
+        Event::TransferOffered { terms: Some(TransferTerms { days: 7, until: expires_at }) },
+        Event::TransferAwaited { order, hold, pay_by: expires_at },
     ]
 }

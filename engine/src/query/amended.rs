@@ -1,6 +1,6 @@
 //! What has changed about a showtime since it went on sale.
 
-use crate::{HoldId, Money, OrderId, Timestamp, VenueDetails};
+use crate::{HoldId, Money, OrderId, Timestamp, TransferTerms, VenueDetails};
 use serde::{Deserialize, Serialize};
 
 /// The prices of a showtime over time, and whether it takes place.
@@ -16,6 +16,8 @@ pub struct Particulars {
     pub is_sold_out: bool,
     /// Whether the seats of channels are held without a ticket, because nothing else is free.
     pub lets_codes_pass: bool,
+    /// Set if buyers can pay by bank transfer.
+    pub transfer: Option<TransferTerms>,
     /// Log time of the last change of this showtime.
     pub updated_at: Timestamp,
 }

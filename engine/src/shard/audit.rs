@@ -1,8 +1,8 @@
 //! The audit: every invariant, recounted from scratch.
 //!
 //! One thing cannot be recounted: the total of an order with refunded seats, because only the events tell which they
-//! were. Such an order must have a payment of exactly its total, which completed it, and its remaining seats must cost
-//! no more.
+//! were. Such an order must have a payment of exactly its total, which completed it, or transfers that added up to it,
+//! and its remaining seats must cost no more.
 
 use super::Shard;
 use super::hold::count;
@@ -12,8 +12,8 @@ use super::payment_history::{FAILURES_MAX, check_named, failures};
 use super::showtime::Buyer;
 use crate::bounds::Bounds;
 use crate::{
-    ForeignMoney, Money, OrderState, OrderView, PaymentId, PaymentOutcome, PaymentView, Places, QueueState, SeatId,
-    SeatState, ShowtimeId, UserId,
+    BY_TRANSFER, ForeignMoney, Money, OrderState, OrderView, PaymentId, PaymentOutcome, PaymentView, Places,
+    QueueState, SeatId, SeatState, ShowtimeId, UserId,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -105,6 +105,7 @@ impl Shard {
                 return Err(format!("order {counter} is to give back {:?} and owes {due}", planned.amount));
             }
         }
+        self.audit_transactions()?;
         for (counter, places) in self.refunded.iter() {
             let order =
                 self.orders.get(counter).ok_or_else(|| format!("order {counter} was refunded and is missing"))?;
@@ -270,7 +271,10 @@ impl Shard {
             order.total == price
         } else {
             let older = self.older_payments.of(order.order);
-            order.total.amount >= price.amount && older.chain(&order.payments).any(paid)
+            let mut transactions = self.transactions.of(order.order).into_iter().flat_map(|it| &it.transactions);
+            let has_added_up =
+                order.captured.amount >= order.total.amount && transactions.any(|it| it.way == BY_TRANSFER);
+            order.total.amount >= price.amount && (has_added_up || older.chain(&order.payments).any(paid))
         };
         if fits { Ok(()) } else { Err(format!("its total is not what it cost, {:?}", order.total)) }
     }

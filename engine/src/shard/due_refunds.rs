@@ -10,7 +10,7 @@
 
 use super::Shard;
 use super::order::{AMOUNT_MAX, due_in, owes};
-use crate::{DueRefund, Money, MoneyUnderWay, OrderId, OrderView, PaymentId, PaymentOutcome};
+use crate::{DueRefund, Money, MoneyUnderWay, OrderId, OrderView, PaymentId, PaymentOutcome, TransactionKind};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
 
@@ -54,12 +54,17 @@ impl Shard {
             }
         }
         let next = next_due(order);
-        self.due_refunds.remove(id.counter());
+        self.drop_planned_refund(id);
         if let Some(amount) = next {
             let from = self.state.now + crate::Millis(retry_pause(failures));
             let refund = refund_id(id, self.state.journal.last_sequence(), amount, failures);
             self.due_refunds.insert(id.counter(), DueRefund { refund, amount, from, failures });
         }
+    }
+
+    pub(super) fn drop_planned_refund(&mut self, id: OrderId) {
+        self.due_refunds.remove(id.counter());
+        self.transactions.set_look(id, TransactionKind::Refund, None);
     }
 
     /// Plans refunds for all money that became due before the group planned any.

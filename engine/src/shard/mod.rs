@@ -11,6 +11,7 @@ mod addresses;
 mod alone;
 mod audit;
 mod best;
+mod books;
 mod box_office;
 mod closing;
 mod commands;
@@ -36,6 +37,7 @@ mod rows;
 pub(crate) mod seating;
 mod showtime;
 mod showtimes;
+mod transactions;
 mod waitlist;
 
 #[cfg(test)]
@@ -91,6 +93,7 @@ pub struct Shard {
     under_way: Table<PaymentUnderWay>,
     /// The next refund of each order that owes money, by the counters of the orders.
     due_refunds: Table<DueRefund>,
+    transactions: transactions::Transactions,
     /// Live entries of waitlists by counter.
     entries: Table<Entry>,
     counters: Counters,
@@ -142,6 +145,7 @@ impl Shard {
             past_holders: Table::default(),
             under_way: Table::default(),
             due_refunds: Table::default(),
+            transactions: transactions::Transactions::default(),
             entries: Table::default(),
             counters: Counters::default(),
             counters_dirty: false,

@@ -4,7 +4,8 @@ use super::Shard;
 use super::hold::{Hold, count};
 use crate::group_state::Events;
 use crate::{
-    Event, ForeignMoney, Money, OrderId, OrderState, OrderView, Places, Refusal, ShowtimeId, TicketNumber, UserId,
+    Event, ForeignMoney, Money, OrderId, OrderState, OrderView, Places, QueueState, Refusal, ShowtimeId, TicketNumber,
+    UserId,
 };
 
 /// The most money of one currency that an order books: a hundred of the highest payments, so that no sum overflows.
@@ -132,6 +133,16 @@ impl Shard {
         }
         let showtime = self.showtimes.get(&order.showtime).ok_or("the seats were gone")?;
         showtime.must_take_place().map_err(|_| "the show is cancelled")?;
+        if self.state.rules().ends_are_final {
+            if order.state == OrderState::Canceled
+                || self.transactions.of(order.order).is_some_and(|it| it.was_canceled)
+            {
+                return Err("the order was cancelled");
+            }
+            if showtime.line.head.state == QueueState::Closed {
+                return Err("the sale has closed");
+            }
+        }
         let fits = |&(area, count): &(crate::AreaId, u32)| {
             usize::from(area.0) < showtime.areas.len() && showtime.free_places(area) >= count
         };

@@ -41,6 +41,7 @@ impl Showtime {
             cancellation: self.called_off.as_ref().map(|called_off| called_off.cancellation.clone()),
             is_sold_out: counts.all(|counts| counts.of(SeatState::Available) == 0 && counts.of(SeatState::Held) == 0),
             lets_codes_pass: self.lets_codes_pass(),
+            transfer: self.transfer.get(),
             updated_at: self.updated_at,
         }
     }

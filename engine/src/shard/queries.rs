@@ -37,6 +37,10 @@ impl Shard {
             &ShardQuery::Picture(house, event) => ShardAnswer::Picture(self.pictures.get(house, event).cloned()),
             ShardQuery::Demand(id) => return self.demand(*id),
             ShardQuery::OrderNotes(id) => ShardAnswer::OrderNotes(self.order_notes(*id)),
+            ShardQuery::Money(id) => ShardAnswer::Money(self.order(*id).ok().map(|it| Box::new(self.money_view(it)))),
+            ShardQuery::MoneyDue(filter) => ShardAnswer::MoneyDue(self.money_due(filter)),
+            ShardQuery::Referenced(references) => ShardAnswer::Referenced(self.referenced(references)),
+            ShardQuery::Ledger(filter) => return self.ledger(*filter),
             ShardQuery::SoldByChannel(id) => return self.sold_by_channel(*id),
             &ShardQuery::Remembers(request) => ShardAnswer::Remembers(self.state.remembers(request)),
             ShardQuery::AreaSizes(id) => {

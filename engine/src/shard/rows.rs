@@ -5,6 +5,7 @@ use super::deadlines::Deadlines;
 use super::hold::count;
 use super::pictures::TABLE_PICTURES;
 use super::showtime::{self, Loading, TABLE_SEAT_MAP, TABLE_SETTINGS};
+use super::transactions::{TABLE_DEALINGS, TABLE_LOOKS};
 use super::{Counters, Due, Shard};
 use crate::bounds::Bounds;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
@@ -96,6 +97,7 @@ impl Shard {
         self.links.write_all(TABLE_LINKS, &[], rows);
         self.pictures.write_all(rows);
         self.notes.write_all(TABLE_NOTES, &[], rows);
+        self.transactions.write_all(rows);
     }
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
@@ -117,6 +119,7 @@ impl Shard {
         self.links.write_dirty(TABLE_LINKS, &[], rows);
         self.pictures.write_dirty(rows);
         self.notes.write_dirty(TABLE_NOTES, &[], rows);
+        self.transactions.write_dirty(rows);
     }
 
     fn finish_showtimes(&mut self, loading: &mut BTreeMap<ShowtimeId, Loading>) -> Result<(), CorruptRow> {
@@ -189,6 +192,7 @@ impl Shard {
                 self.links.load_page(page, row)?;
             }
             TABLE_PICTURES => self.pictures.load(row)?,
+            TABLE_DEALINGS | TABLE_LOOKS => self.transactions.load(table, row)?,
             TABLE_NOTES => {
                 let [page] = row.key_parts()?;
                 self.notes.load_page(page, row)?;
@@ -256,6 +260,7 @@ impl Shard {
             showtime.waitlist.add(counter, entry, showtime.taken_by(entry.user));
         }
         self.older_payments.finish_load();
+        self.transactions.finish_load();
         for (_, showtime) in self.showtimes.loading() {
             showtime.step_due = Self::wanted_step(showtime);
             showtime.lots_due = showtime.wanted_lots(rules);

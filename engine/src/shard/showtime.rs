@@ -3,6 +3,7 @@
 use super::addresses::Addresses;
 use super::closing::Closing;
 use super::commands::cancel_showtime::CalledOff;
+use super::commands::transfers::check_terms;
 use super::facts::Fact;
 use super::layouts::{LaidOut, Layouts, MapDigest};
 use super::line::{Line, LineHead, LineTables, Standing};
@@ -14,7 +15,7 @@ use crate::table::Table;
 use crate::{
     AREA_CAPACITY_MAX, AreaCounts, AreaId, AreaSize, CategoryCounts, CreateShowtime, DrawBundle, DrawTimes,
     EarlierPrices, HoldId, Method, Millis, Money, MovedOpening, OrderId, OrganisationId, Places, Rules, Sale, SeatId,
-    SeatMap, SeatState, ShowtimeId, Timestamp, UserId, codec,
+    SeatMap, SeatState, ShowtimeId, Timestamp, TransferTerms, UserId, codec,
 };
 use foldhash::quality::FixedState;
 use hashbrown::HashMap;
@@ -71,6 +72,8 @@ pub(super) const TABLE_ATTENDANCE: u8 = 0x24;
 pub(super) const TABLE_HEARD: u8 = 0x25;
 /// Pages of buyers who came back after a missed call.
 pub(super) const TABLE_RETURNED: u8 = 0x26;
+/// How long orders wait for a bank transfer.
+pub(super) const TABLE_TRANSFER: u8 = 0x27;
 /// Pages of the tickets with which something was ever held.
 pub(super) const TABLE_CHOSE: u8 = 0x2f;
 
@@ -189,6 +192,7 @@ pub(crate) struct Showtime {
     sized_areas: Fact<BTreeMap<u16, AreaSize>>,
     pub(super) earlier_prices: Fact<Vec<EarlierPrices>>,
     pub(super) called_off: Fact<CalledOff>,
+    pub(super) transfer: Fact<TransferTerms>,
     /// How the line was closed, if it is.
     pub(super) closing: Fact<Closing>,
     /// Derived.
@@ -251,6 +255,7 @@ impl Showtime {
             sized_areas: Fact::default(),
             earlier_prices: Fact::default(),
             called_off: Fact::default(),
+            transfer: Fact::default(),
             closing: Fact::default(),
             addresses: Addresses::new(),
             extended: Table::default(),
@@ -611,6 +616,7 @@ impl Showtime {
         self.sized_areas.write_all(TABLE_AREA_SIZES, id, rows);
         self.earlier_prices.write_all(TABLE_EARLIER_PRICES, id, rows);
         self.called_off.write_all(TABLE_CALLED_OFF, id, rows);
+        self.transfer.write_all(TABLE_TRANSFER, id, rows);
         self.extended.write_all(TABLE_EXTENDED, &[id], rows);
         self.chose.write_all(TABLE_CHOSE, &[id], rows);
         self.line.write_all(LINE_TABLES, id, rows);
@@ -642,6 +648,7 @@ impl Showtime {
         self.sized_areas.write_dirty(TABLE_AREA_SIZES, id, rows);
         self.earlier_prices.write_dirty(TABLE_EARLIER_PRICES, id, rows);
         self.called_off.write_dirty(TABLE_CALLED_OFF, id, rows);
+        self.transfer.write_dirty(TABLE_TRANSFER, id, rows);
         self.extended.write_dirty(TABLE_EXTENDED, &[id], rows);
         self.chose.write_dirty(TABLE_CHOSE, &[id], rows);
         self.line.write_dirty(LINE_TABLES, id, rows);
@@ -687,7 +694,7 @@ pub(super) fn parse_key(table: u8, row: &Row) -> Result<(ShowtimeId, u64), Corru
     let (id, page) = match table {
         TABLE_PROGRESS | TABLE_AREAS | TABLE_BLOCKS | TABLE_OFFERS | TABLE_ACCESSIBLE | TABLE_DRAW_TIMES
         | TABLE_ADDRESSES | TABLE_CLOSING | TABLE_AREA_SIZES | TABLE_EARLIER_PRICES | TABLE_CALLED_OFF
-        | TABLE_CALLS | TABLE_ATTENDANCE => (row.key_parts::<1>()?[0], 0),
+        | TABLE_TRANSFER | TABLE_CALLS | TABLE_ATTENDANCE => (row.key_parts::<1>()?[0], 0),
         TABLE_SEATS | TABLE_EXTENDED | TABLE_TICKETS | TABLE_SEGMENTS | TABLE_ROOTS | TABLE_HEARD | TABLE_RETURNED
         | TABLE_CHOSE => row.key_parts::<2>()?.into(),
         _ => return Err(row.corrupt("an unknown table")),
@@ -738,6 +745,7 @@ impl Showtime {
             TABLE_AREA_SIZES => self.sized_areas.load(row)?,
             TABLE_EARLIER_PRICES => self.earlier_prices.load(row)?,
             TABLE_CALLED_OFF => self.called_off.load(row)?,
+            TABLE_TRANSFER => self.transfer.load(row)?,
             TABLE_CHOSE => self.chose.load_page(page, row)?,
             TABLE_EXTENDED => self.extended.load_page(page, row)?,
             TABLE_TICKETS => self.line.load_tickets(page, row)?,
@@ -768,6 +776,7 @@ impl Showtime {
             return Err("the blocks do not match the blocked seats".into());
         }
         self.check_earlier_prices()?;
+        check_terms(self.transfer.get()).map_err(|refusal| refusal.to_string())?;
         self.line.finish_load()
     }
 

@@ -1,7 +1,10 @@
 //! `BeginPayment`, `GiveUpPayment`: an order is charged once, even if two payments begin at the same time.
 
 use crate::shard::Shard;
-use crate::{BeginPayment, GiveUpPayment, OrderId, OrderState, Outcome, PaymentId, Refusal, Timestamp};
+use crate::{
+    BeginPayment, GiveUpPayment, OrderId, OrderState, Outcome, PaymentId, Refusal, Timestamp, Transaction,
+    TransactionKind, TransactionState,
+};
 use serde::{Deserialize, Serialize};
 
 /// A payment that was begun, until its result is known, even if its order has ended since.
@@ -13,10 +16,20 @@ pub(crate) struct PaymentUnderWay {
 
 impl Shard {
     pub(crate) fn begin_payment(&mut self, ask: &BeginPayment) -> Result<Outcome, Refusal> {
+        if let Some(recorded) = self.check_begin(ask)? {
+            return Ok(recorded);
+        }
+
+        self.put_under_way(ask.order, ask.payment);
+        Ok(Outcome::Done)
+    }
+
+    /// Refuses a payment that cannot begin. For one that is recorded already, gives the answer.
+    pub(super) fn check_begin(&self, ask: &BeginPayment) -> Result<Option<Outcome>, Refusal> {
         let order = self.order_of(ask.order, ask.user)?;
         match self.known_payment(order, ask.payment) {
             Some((_, known)) if known.refund => return Err(Refusal::PaymentIdReused),
-            Some(_) => return Ok(Outcome::PaymentKnown { payment: ask.payment, order: Box::new(order.clone()) }),
+            Some(_) => return Ok(Some(Outcome::PaymentKnown { payment: ask.payment, order: Box::new(order.clone()) })),
             None => {}
         }
         if order.state != OrderState::PendingPayment {
@@ -27,16 +40,24 @@ impl Shard {
         {
             return Err(Refusal::PaymentInProgress { payment, begun_at });
         }
+        Ok(None)
+    }
 
+    pub(super) fn put_under_way(&mut self, order: OrderId, payment: PaymentId) {
         // A repeated command means that the provider is asked again, so the time starts again.
-        self.under_way.remove(ask.order.counter());
-        let begun = PaymentUnderWay { payment: ask.payment, begun_at: self.state.now };
-        self.under_way.insert(ask.order.counter(), begun);
-        Ok(Outcome::Done)
+        self.under_way.remove(order.counter());
+        self.under_way.insert(order.counter(), PaymentUnderWay { payment, begun_at: self.state.now });
     }
 
     pub(crate) fn give_up_payment(&mut self, ask: &GiveUpPayment) -> Result<Outcome, Refusal> {
         self.order(ask.order)?;
+        let known = self.transactions.get(ask.order, ask.payment);
+        if let Some(open) = known.filter(|it| it.kind == TransactionKind::Payment && it.is_under_way()).cloned() {
+            if !open.reference.is_empty() {
+                return Ok(Outcome::Done);
+            }
+            self.put_transaction(ask.order, Transaction { state: TransactionState::Ended, ..open });
+        }
         self.end_payment(ask.order, ask.payment);
         Ok(Outcome::Done)
     }
@@ -45,6 +66,7 @@ impl Shard {
     pub(crate) fn end_payment(&mut self, order: OrderId, payment: PaymentId) {
         if self.under_way.get(order.counter()).is_some_and(|begun| begun.payment == payment) {
             self.under_way.remove(order.counter());
+            self.transactions.set_look(order, TransactionKind::Payment, None);
         }
     }
 }

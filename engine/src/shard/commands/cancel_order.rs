@@ -16,6 +16,9 @@ impl Shard {
 
         let hold_id = order.hold;
         let hold = self.free_hold(hold_id);
+        if self.state.rules().ends_are_final {
+            self.transactions.change(ask.order, |dealings| dealings.was_canceled = true);
+        }
         let order = self.order_mut(ask.order);
         order.state = closed_state(order, OrderState::Canceled);
         let order = order.clone();

@@ -16,6 +16,8 @@ mod hold_seats;
 mod join_queue;
 pub(crate) mod keep_accessible;
 mod leave_queue;
+mod note_transaction;
+mod open_transaction;
 mod place_named_order;
 pub(crate) mod place_order;
 mod queue_state;
@@ -31,6 +33,7 @@ mod report_presence;
 mod set_prices;
 mod set_queue_message;
 mod size_area;
+pub(crate) mod transfers;
 mod unblock_seats;
 mod update_sale;
 
@@ -88,6 +91,16 @@ impl Shard {
             ShardCommand::SetPrices(ask) => self.set_prices(ask, events),
             ShardCommand::RenewLink(ask) => self.renew_link(ask),
             ShardCommand::PutPicture(ask) => self.put_picture(ask),
+            ShardCommand::OpenPayment(ask) => self.open_payment(ask),
+            ShardCommand::OpenRefund(ask) => self.open_refund(ask),
+            ShardCommand::NoteTransaction(ask) => self.note_transaction(ask),
+            ShardCommand::SwapMemo(ask) => self.swap_memo(ask),
+            ShardCommand::NoteWithdrawal(ask) => self.note_withdrawal(ask),
+            ShardCommand::TakeLook(ask) => self.take_look(ask),
+            ShardCommand::OfferTransfer(ask) => self.offer_transfer(ask, events),
+            ShardCommand::AwaitTransfer(ask) => self.await_transfer(ask, events),
+            ShardCommand::RecordTransfer(ask) => self.record_transfer(ask, events),
+            ShardCommand::RecordOwnRefund(ask) => self.record_own_refund(ask, events),
         }
     }
 }

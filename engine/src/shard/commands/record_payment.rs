@@ -4,7 +4,9 @@ use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::order::{AMOUNT_MAX, CAPTURED_MAX, capture, captured_in, closed_state, has_many_currencies};
 use crate::shard::payment_history::forgets_failures;
-use crate::{Event, Money, OrderState, Outcome, PaymentOutcome, PaymentView, RecordPayment, Refusal};
+use crate::{
+    Event, Money, OrderId, OrderState, Outcome, PaymentOutcome, PaymentView, RecordPayment, Refusal, TransactionKind,
+};
 
 /// Refuses an amount that no payment, or no refund, can have. A refund is at least 1.
 pub(crate) fn check_amount(amount: Money, min: i64) -> Result<(), Refusal> {
@@ -30,6 +32,16 @@ enum Use {
 
 impl Shard {
     pub(crate) fn record_payment(&mut self, ask: &RecordPayment, events: &mut Events) -> Result<Outcome, Refusal> {
+        self.book_payment(ask, false, events)
+    }
+
+    /// Records a payment. If it `adds_up`, what the order owes counts towards its total too.
+    pub(super) fn book_payment(
+        &mut self,
+        ask: &RecordPayment,
+        adds_up: bool,
+        events: &mut Events,
+    ) -> Result<Outcome, Refusal> {
         check_amount(ask.amount, 0)?;
         let order = self.order(ask.order)?;
         // It would be due for refund, and a refund of 0 is refused, so it would stay due for ever.
@@ -66,7 +78,9 @@ impl Shard {
         if ask.outcome == PaymentOutcome::Succeeded && self.has_many_successes(order, false) {
             return Err(Refusal::AtCapacity { what: "payments of the order".into() });
         }
-        let is_right = ask.amount == order.total;
+        let is_enough = ask.amount.currency == order.total.currency
+            && ask.amount.amount + order.refund_due.amount >= order.total.amount;
+        let is_right = ask.amount == order.total || adds_up && is_enough && order.total.amount > 0;
         let purpose = match order.state {
             OrderState::PendingPayment if is_right => Use::Complete,
             _ if !is_right => Use::Return("the amount is not that of the order"),
@@ -82,6 +96,7 @@ impl Shard {
         }
 
         self.end_payment(ask.order, ask.payment);
+        self.close_transaction(ask.order, (ask.payment, TransactionKind::Payment), ask.outcome, ask.amount);
         if let Some(order) = unremembered {
             return Ok(Outcome::Ordered { order });
         }
@@ -98,6 +113,8 @@ impl Shard {
             PaymentOutcome::Succeeded => {
                 capture(order, amount, !matches!(purpose, Use::Return(_)));
                 events.push(showtime, Event::PaymentSucceeded { order: id, payment: ask.payment, amount });
+                let surplus = if let Use::Return(_) = purpose { 0 } else { amount.amount - order.total.amount };
+                order.refund_due.amount += surplus;
                 match purpose {
                     Use::Complete => self.complete_order(id, events),
                     Use::Rebook => self.rebook_order(id, events),
@@ -109,8 +126,20 @@ impl Shard {
                         self.plan_refund(id, None);
                     }
                 }
+                if surplus != 0 {
+                    self.note_surplus(id, Money { amount: surplus, ..amount }, events);
+                }
             }
         }
         Ok(Outcome::Ordered { order: Box::new(self.order_mut(id).clone()) })
+    }
+
+    /// A transfer has bought the seats with more than the total, or with less and what came before it.
+    fn note_surplus(&mut self, order: OrderId, amount: Money, events: &mut Events) {
+        if amount.amount > 0 {
+            let reason = "the amount is more than that of the order".to_owned();
+            events.push(self.order_mut(order).showtime, Event::RefundDue { order, amount, reason });
+        }
+        self.plan_refund(order, None);
     }
 }

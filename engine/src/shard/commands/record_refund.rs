@@ -5,7 +5,7 @@ use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::order::{closed_state, due_in, owes};
 use crate::shard::payment_history::forgets_failures;
-use crate::{Event, OrderState, Outcome, PaymentOutcome, PaymentView, RecordRefund, Refusal};
+use crate::{Event, OrderState, Outcome, PaymentOutcome, PaymentView, RecordRefund, Refusal, TransactionKind};
 
 /// What a report about a refund changes, with the index at which the order lists the refund, if it does.
 enum News {
@@ -21,6 +21,9 @@ impl Shard {
     pub(crate) fn record_refund(&mut self, ask: &RecordRefund, events: &mut Events) -> Result<Outcome, Refusal> {
         let news = self.refund_news(ask)?;
 
+        if !matches!(news, News::None(Outcome::PaymentKnown { .. })) {
+            self.close_transaction(ask.order, (ask.refund, TransactionKind::Refund), ask.outcome, ask.amount);
+        }
         let outcome = match news {
             News::None(outcome) => outcome,
             News::Ended(known) => self.book_refund(ask, known, events),
@@ -28,6 +31,11 @@ impl Shard {
         };
         self.plan_refund(ask.order, Some((ask.refund, ask.outcome)));
         Ok(outcome)
+    }
+
+    /// Refuses a report as [`record_refund`](Self::record_refund) would.
+    pub(super) fn check_refund(&self, ask: &RecordRefund) -> Result<(), Refusal> {
+        self.refund_news(ask).map(drop)
     }
 
     /// Decides what a report changes, or why it is refused.

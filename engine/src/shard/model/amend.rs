@@ -130,6 +130,7 @@ impl Model {
             cancellation: show.called_off.as_ref().map(|called_off| called_off.told.clone()),
             is_sold_out: view.availability.iter().all(|counts| counts.available + counts.held == 0),
             lets_codes_pass: self.lets_codes_pass(id),
+            transfer: self.transfers.get(&id).copied(),
             updated_at: view.updated_at,
         }
     }

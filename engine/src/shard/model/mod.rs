@@ -3,7 +3,7 @@
 //! those of the model.
 //!
 //! [`show`] is one showtime in its simplest form, [`layout`] its seats. The commands are sorted by topic into [`group`],
-//! [`sale`], [`line`], [`holds`], [`money`], [`amend`] and [`waitlist`]; [`views`] answers queries.
+//! [`sale`], [`line`], [`holds`], [`money`], [`transactions`], [`amend`] and [`waitlist`]; [`views`] answers queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
 #![cfg_attr(not(test), allow(dead_code, reason = "tests look at the rest of it"))]
@@ -18,6 +18,7 @@ mod line;
 mod money;
 mod sale;
 mod show;
+mod transactions;
 mod views;
 mod waitlist;
 
@@ -85,6 +86,12 @@ pub struct Model {
     pub(crate) under_way: BTreeMap<OrderId, (PaymentId, Timestamp)>,
     /// The next refund of each order that owes money.
     pub(crate) due_refunds: BTreeMap<OrderId, DueRefund>,
+    /// The transactions of each order that has any.
+    pub(crate) dealings: BTreeMap<OrderId, Dealings>,
+    /// When gateways next ask about a payment under way or a planned refund, and whether it is a refund.
+    looks: BTreeMap<(OrderId, bool), Timestamp>,
+    /// The terms of sales that take transfers.
+    pub(crate) transfers: BTreeMap<ShowtimeId, TransferTerms>,
     /// How many events there were before the current command.
     told_before: u64,
     entries: Vec<ModelEntry>,
@@ -180,6 +187,9 @@ impl Model {
             past_holders: BTreeMap::new(),
             under_way: BTreeMap::new(),
             due_refunds: BTreeMap::new(),
+            dealings: BTreeMap::new(),
+            looks: BTreeMap::new(),
+            transfers: BTreeMap::new(),
             told_before: 0,
             entries: Vec::new(),
             entries_made: 0,
@@ -345,6 +355,7 @@ impl Model {
             Self::execute_inside,
             Self::execute_late,
             Self::execute_amend,
+            Self::execute_transactions,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))

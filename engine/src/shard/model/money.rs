@@ -15,7 +15,7 @@ fn without_seats(order: &OrderView, otherwise: OrderState) -> OrderState {
     if owes(order) { OrderState::RefundDue } else { otherwise }
 }
 
-fn check_amount(amount: Money, least: i64) -> Result<(), Refusal> {
+pub(super) fn check_amount(amount: Money, least: i64) -> Result<(), Refusal> {
     let most = 1_000_000_000_000_000;
     if amount.amount < least || amount.amount > most {
         return Err(bounds("amount", format!("{} is not between {least} and {most}", amount.amount)));
@@ -110,7 +110,7 @@ impl Model {
         let result = match command {
             ShardCommand::PlaceOrder(ask) => self.order(ask),
             ShardCommand::CancelOrder(ask) => self.cancel(ask),
-            ShardCommand::RecordPayment(ask) => self.pay(ask),
+            ShardCommand::RecordPayment(ask) => self.pay(ask, false),
             ShardCommand::RefundOrder(ask) => {
                 let part = ask.seats.clone().map_or(OrderPart::Whole, OrderPart::Seats);
                 self.refund(ask.order, &part, false, &ask.reason)
@@ -127,7 +127,9 @@ impl Model {
             ShardCommand::RenameOrder(ask) => self.rename(ask),
             ShardCommand::GiveUpPayment(ask) => {
                 self.order_index(ask.order)?;
-                self.end_payment(ask.order, ask.payment);
+                if self.may_give_up(ask.order, ask.payment) {
+                    self.end_payment(ask.order, ask.payment);
+                }
                 Ok(Outcome::Done)
             }
             _ => return Ok(None),
@@ -248,6 +250,7 @@ impl Model {
     /// Called when the result of a payment is known.
     pub(super) fn end_payment(&mut self, order: OrderId, payment: PaymentId) {
         self.under_way.retain(|of, begun| (*of, begun.0) != (order, payment));
+        self.looks.retain(|(of, is_refund), _| *is_refund || self.under_way.contains_key(of));
     }
 
     pub(super) fn expire_order(&mut self, id: OrderId) {
@@ -274,6 +277,9 @@ impl Model {
             state => return Err(Refusal::WrongOrderState { state }),
         }
         let hold = self.drop_order_hold(ask.order);
+        if self.level >= 3 {
+            self.dealings.entry(ask.order).or_default().was_canceled = true;
+        }
         let order = &mut self.orders[index];
         order.state = without_seats(order, OrderState::Canceled);
         let order = order.clone();
@@ -285,7 +291,7 @@ impl Model {
         Ok(Outcome::Ordered { order: Box::new(order) })
     }
 
-    pub(super) fn pay(&mut self, ask: &RecordPayment) -> Result<Outcome, Refusal> {
+    pub(super) fn pay(&mut self, ask: &RecordPayment, adds_up: bool) -> Result<Outcome, Refusal> {
         check_amount(ask.amount, 0)?;
         let index = self.order_index(ask.order)?;
         let order = self.orders[index].clone();
@@ -298,6 +304,7 @@ impl Model {
         };
         if is_ignored(&order, slot, ask.outcome) {
             self.end_payment(ask.order, ask.payment);
+            self.conclude(ask.order, (ask.payment, false), ask.outcome, ask.amount);
             return Ok(Outcome::Ordered { order: Box::new(order) });
         }
         let is_nothing = ask.outcome == PaymentOutcome::Succeeded && ask.amount.amount == 0;
@@ -321,14 +328,18 @@ impl Model {
             return Err(Refusal::AtCapacity { what: "payments of the order".into() });
         }
         let showtime = order.showtime;
-        let is_right = ask.amount == order.total;
+        let there = ask.amount.amount + order.refund_due.amount;
+        let is_right = ask.amount == order.total || adds_up && !is_foreign && (1..=there).contains(&order.total.amount);
+        let was_canceled = self.dealings.get(&ask.order).is_some_and(|dealings| dealings.was_canceled);
+        let is_canceled = self.level >= 3 && (was_canceled || order.state == OrderState::Canceled);
+        let is_closed = self.level >= 3 && self.shows[&showtime].state == QueueState::Closed;
         let is_lost = !matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
         let is_refunded = order.places.seats.is_empty() && order.places.areas.is_empty();
         let is_off = self.must_take_place(showtime).is_err();
         let is_free = !is_refunded && !is_off && self.is_all_free(&order);
         let has_room = self.may_have_more(&order);
         let is_allowed = has_room && self.check_mailbox(showtime, &order.email, &order.places).is_ok();
-        let rebooks = is_lost && is_free && is_allowed;
+        let rebooks = is_lost && is_free && is_allowed && !is_canceled && !is_closed;
         let completes = is_right && (order.state == OrderState::PendingPayment || rebooks);
         if is_nothing && !completes {
             return Ok(Outcome::Ordered { order: Box::new(order) });
@@ -336,6 +347,7 @@ impl Model {
 
         let (payment, outcome, amount) = (ask.payment, ask.outcome, ask.amount);
         self.end_payment(ask.order, payment);
+        self.conclude(ask.order, (payment, false), outcome, amount);
         let stored = &mut self.orders[index];
         let told = PaymentView { payment, outcome, amount, at: self.now, refund: false };
         keep(stored, &mut self.older_payments, slot, told, self.bounds.payments_listed_max);
@@ -345,9 +357,7 @@ impl Model {
         }
         if amount.currency == stored.total.currency {
             stored.captured.amount += amount.amount;
-            if !completes {
-                stored.refund_due.amount += amount.amount;
-            }
+            stored.refund_due.amount += amount.amount - if completes { stored.total.amount } else { 0 };
         } else if let Some(foreign) = stored.foreign.iter_mut().find(|f| f.captured.currency == amount.currency) {
             foreign.captured.amount += amount.amount;
         } else {
@@ -356,6 +366,14 @@ impl Model {
         self.tell_of(showtime, Event::PaymentSucceeded { order: ask.order, payment, amount });
         if completes {
             self.complete(index);
+            if amount.amount > order.total.amount {
+                let amount = Money { amount: amount.amount - order.total.amount, ..amount };
+                let reason = "the amount is more than that of the order".into();
+                self.tell_of(showtime, Event::RefundDue { order: ask.order, amount, reason });
+            }
+            if amount != order.total {
+                self.plan_refund(ask.order, None);
+            }
         } else {
             let stored = &mut self.orders[index];
             if !matches!(stored.state, OrderState::PendingPayment | OrderState::Completed) {
@@ -366,6 +384,8 @@ impl Model {
                 _ if !is_lost => "the order was paid already",
                 _ if is_refunded => "the order was refunded",
                 _ if is_off => "the show is cancelled",
+                _ if is_canceled => "the order was cancelled",
+                _ if is_closed => "the sale has closed",
                 _ if !is_free => "the seats were gone",
                 _ if !has_room => "the buyer has as many seats as the sale allows",
                 _ => "the address has as many seats as the sale allows",
@@ -564,6 +584,7 @@ impl Model {
         let has_failed = has_ended && told.is_some_and(|told| told.outcome == PaymentOutcome::Failed);
         let failures = if has_failed { before.unwrap().failures + 1 } else { 0 };
         self.due_refunds.remove(&id);
+        self.looks.remove(&(id, true));
         if let Some(&due) = due.iter().find(|due| due.amount > 0) {
             let amount = Money { amount: due.amount.min(1_000_000_000_000_000), ..due };
             let refund = refund_id(id, self.told_before, amount, failures);
@@ -592,6 +613,7 @@ impl Model {
         if ask.outcome == PaymentOutcome::Succeeded && count as u64 == self.bounds.successes_max {
             return Err(Refusal::AtCapacity { what: "refunds of the order".into() });
         }
+        self.conclude(ask.order, (ask.refund, true), ask.outcome, ask.amount);
         if is_ignored(&order, slot, ask.outcome) {
             return Ok(Outcome::Ordered { order: Box::new(order) });
         }

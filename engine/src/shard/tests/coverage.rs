@@ -10,7 +10,7 @@ use crate::precedence::name_of;
 use crate::transcript::{MARK, is_told, lines, refusals};
 use std::collections::BTreeSet;
 
-const TRANSCRIPTS: [&str; 14] = [
+const TRANSCRIPTS: [&str; 15] = [
     include_str!("amend.rs"),
     include_str!("admission.rs"),
     include_str!("best.rs"),
@@ -24,6 +24,7 @@ const TRANSCRIPTS: [&str; 14] = [
     include_str!("refusals.rs"),
     include_str!("sinks.rs"),
     include_str!("storage.rs"),
+    include_str!("transactions.rs"),
     include_str!("waitlist.rs"),
 ];
 

@@ -30,6 +30,7 @@ mod random;
 mod refusals;
 mod sinks;
 mod storage;
+mod transactions;
 mod waitlist;
 
 use super::rows::ShardLoader;
@@ -195,7 +196,10 @@ impl World {
         if left.contains(" repeat ") {
             return self.repeat(left);
         }
-        let words: Vec<&str> = left.split_whitespace().collect();
+        // `planned` stands for the id of the refund that is planned for the first order.
+        let planned = self.shard.due_refunds.get(1).map(|due| format!("r{}", due.refund.0)).unwrap_or_default();
+        let words: Vec<&str> =
+            left.split_whitespace().map(|word| if word == "planned" { &planned } else { word }).collect();
         let (at, who, verb, mut words) = (parse_time(words[0]), words[1], words[2], words[3..].to_vec());
         let mut request = None;
         if let Some(index) = words.iter().position(|word| word.starts_with("key=")) {
@@ -375,6 +379,7 @@ impl World {
                 }
                 found.into_iter().map(view).collect::<Vec<_>>().join("; ")
             }
+            "ledger" | "asked" => self.show_money(what),
             "last" => {
                 let from = self.shard.last_sequence().saturating_sub(2).max(1);
                 let events = self.shard.events(from, 3).unwrap();
@@ -618,6 +623,7 @@ fn outcome_text(outcome: &Outcome) -> String {
         Outcome::SeatsBlocked { taken } => format!("blocked but {}", seat_names(taken)),
         Outcome::SeatsUnblocked { blocks } => format!("unblocked {}", blocks_text(blocks)),
         Outcome::PaymentKnown { payment, order } => format!("p{} known, {}", payment.0, order_text(order)),
+        Outcome::Transacted { transaction } => transactions::text(transaction),
         other => format!("{other:?}"),
     }
 }

@@ -126,6 +126,7 @@ struct Expected {
     seats_left: i64,
     seat_is_free: bool,
     other_has_it: bool,
+    was_canceled: bool,
     succeeded: Vec<u64>,
     failed: Vec<u64>,
     /// The last report of each refund that is reported by its id.
@@ -148,6 +149,7 @@ impl Expected {
             seats_left: 2,
             seat_is_free: false,
             other_has_it: false,
+            was_canceled: false,
             succeeded: Vec::new(),
             failed: Vec::new(),
             refunds: BTreeMap::new(),
@@ -184,6 +186,7 @@ impl Expected {
                 self.succeeded.push(id);
                 let text = match (is_lost, self.seat_is_free) {
                     (false, _) => "success",
+                    (true, _) if self.was_canceled => "success, was cancelled",
                     (true, true) => "success, seats free",
                     (true, false) => "success, seats gone",
                 };
@@ -278,6 +281,7 @@ impl Expected {
             other => panic!("the table does not say {other:?}"),
         }
         match news {
+            News::BuyerCancels => self.was_canceled = true,
             News::OrganiserRefunds => self.seats_left = 0,
             News::OrganiserRefundsSeat => self.seats_left -= 1,
             _ => {}
@@ -332,6 +336,7 @@ impl Played {
             sale: Sale { method: Method::Passthrough, opens_at: Some(Timestamp(0)), ..Sale::default() },
             draw_secret: [0; 32],
         });
+        played.ask(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })).unwrap();
         played.ask(created).unwrap();
         if let Some(channel) = channel {
             played.block(channel);
@@ -382,7 +387,10 @@ impl Played {
             News::WrongAmount => pay(3, PaymentOutcome::Succeeded, eur(PRICE - 1)),
             News::OtherCurrency => pay(4, PaymentOutcome::Succeeded, usd(PRICE)),
             News::TimeRunsOut => {
-                // Long enough for the order and for the other buyer's hold to expire.
+                // Long enough for the order and for the other buyer's hold to expire. A leader ticks when something is due.
+                while let Some(due) = self.shard.next_due().filter(|due| due.0 <= self.at + 600_000) {
+                    self.shard.apply(due, &[]);
+                }
                 self.at += 600_000;
                 ShardCommand::Tick
             }

@@ -68,6 +68,7 @@ pub(in crate::mirror) fn as_scheduled(record: &ShowtimeRecord) -> Particulars {
         cancellation: None,
         is_sold_out: false,
         lets_codes_pass: false,
+        transfer: None,
         updated_at,
     }
 }

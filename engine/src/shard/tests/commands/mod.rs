@@ -27,6 +27,7 @@ mod holds;
 mod line;
 mod money;
 mod sale;
+mod transactions;
 
 use super::*;
 use crate::dice::Dice;
@@ -85,8 +86,15 @@ const ORDER: OrderId = OrderId::new(GROUP, 1);
 
 /// Every command by its name, in the order of [`ShardCommand`].
 pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
-    let topics =
-        [group::entries(), sale::entries(), line::entries(), holds::entries(), money::entries(), amend::entries()];
+    let topics = [
+        group::entries(),
+        sale::entries(),
+        line::entries(),
+        holds::entries(),
+        money::entries(),
+        amend::entries(),
+        transactions::entries(),
+    ];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });
 

@@ -494,7 +494,7 @@ fn places(area: u16, quantity: u32) -> OrderPart {
 }
 
 /// The order that a line names first, such as `o1`.
-fn order_in(words: &[&str]) -> OrderId {
+pub(super) fn order_in(words: &[&str]) -> OrderId {
     OrderId::new(GROUP, words[0][1..].parse().unwrap())
 }
 
@@ -509,6 +509,6 @@ fn refund_of(order: OrderId, part: OrderPart, keeps_places: bool, reason: &str) 
     ShardCommand::RefundPart(RefundPart { order, part, keeps_places, reason: reason.into() })
 }
 
-fn has_order(model: &Model, state: OrderState) -> bool {
+pub(super) fn has_order(model: &Model, state: OrderState) -> bool {
     model.orders.iter().any(|order| order.state == state)
 }

@@ -32,9 +32,9 @@ kinds! {
     NoSuchEntry NoSuchSink AlreadyExists SaleRejects NoLine NoWaitlist WrongQueueState BeaconMissing NotCalledYet TicketOver NotAdmitted TooManySeats
     BuyerLimit SeatsUnavailable LeavesOrphan NoSeatsFit AreaFull SeatsFit HoldHasOrder HoldTotalReached WrongOrderState
     PaymentIdReused MoreThanDue AtCapacity SinkLapsed QueueFull HoldIsOffer PaymentInProgress
-    SessionTotalReached AddressLimit DrawAnnounced ShowtimeCanceled;
+    SessionTotalReached AddressLimit DrawAnnounced ShowtimeCanceled InUse;
     elsewhere: NoSuchOrganisation NoSuchVenue NoSuchEvent NoSuchUser NoSuchNode NoSuchGroup VersionMismatch NoGroups
-    InUse TooFewNodes NoSuchSignIn VenueTaken
+    TooFewNodes NoSuchSignIn VenueTaken
 }
 
 kinds! {
@@ -46,7 +46,7 @@ kinds! {
     OrderCompleted OrderCanceled OrderExpired PaymentSucceeded PaymentFailed RefundDue PaymentRefunded RefundFailed
     WaitlistJoined WaitlistOffered WaitlistAccepted WaitlistExpired WaitlistLeft LimitsChanged SinkLapsed HoldChanged
     EntrantsFixed QueueReturned QueueRecalled DeadlinesMoved AdmissionExtended QueueScheduled
-    CallsUndone AreaSized ShowtimeCanceled PricesChanged;
+    CallsUndone AreaSized ShowtimeCanceled PricesChanged TransferOffered TransferAwaited;
     elsewhere: GroupsChanged OrganisationCreated VenueCreated EventCreated EventUpdated EventDeleted ShowtimeScheduled
     ShowtimeActivated TokenKeysInstalled OrganisationUpdated VenueUpdated UserCreated UserUpdated NodeChanged
     PlacementChanged ShowtimeArchived ShowtimeMoved

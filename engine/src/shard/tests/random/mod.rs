@@ -207,6 +207,7 @@ impl Pair {
         for wanted in &model.orders {
             ask(ShardQuery::Link(wanted.order), ShardAnswer::Link(Some(model.link_of(wanted.order))))?;
             ask(ShardQuery::Order(wanted.order), ShardAnswer::Order(Some(Box::new(wanted.clone()))))?;
+            ask(ShardQuery::Money(wanted.order), ShardAnswer::Money(Some(Box::new(model.money_view(wanted)))))?;
             ask(ShardQuery::Bought(wanted.order), ShardAnswer::Bought(Some(Box::new(model.bought(wanted)))))?;
         }
         let showtime = model.shows.keys().next().copied();
@@ -232,6 +233,7 @@ impl Pair {
         ] {
             same("orders", &self.all_pages(&filter)?, &model.orders_found(&filter))?;
         }
+        self.compare_money()?;
         let mut under_way = model.payments_under_way();
         let (after, limit) = (under_way.first().map(|view| view.order.order), 2);
         under_way.truncate(100);
@@ -247,6 +249,38 @@ impl Pair {
             ask(ShardQuery::Waitlist(wanted.entry), ShardAnswer::Waitlist(Some(wanted)))?;
         }
         Ok(())
+    }
+
+    /// Compares what gateways should ask about, and checks that the ledger adds up to what each order has kept.
+    fn compare_money(&self) -> Result<(), String> {
+        let (model, filter) = (&self.model, MoneyFilter { due_at: Some(self.model.now), ..MoneyFilter::default() });
+        let ShardAnswer::MoneyDue(page) = self.shard.query(&ShardQuery::MoneyDue(filter)) else { panic!() };
+        same("due", &page.orders, &model.money_due().into_iter().take(50).collect())?;
+        let mut kept: BTreeMap<OrderId, i64> = BTreeMap::new();
+        let mut filter =
+            LedgerFilter { organisation: OrganisationId(1), until: Timestamp(u64::MAX), ..Default::default() };
+        loop {
+            let ShardAnswer::Ledger { lines, next } = self.shard.query(&ShardQuery::Ledger(filter)) else { panic!() };
+            let is_booked =
+                |line: &&LedgerLine| matches!(line.kind, TransactionKind::Payment | TransactionKind::Refund);
+            for line in lines.iter().filter(is_booked) {
+                let is_own = model.orders[line.order.counter() as usize - 1].total.currency == line.amount.currency;
+                *kept.entry(line.order).or_default() += if is_own { line.amount.amount } else { 0 };
+            }
+            filter.before = next;
+            if next.is_none() {
+                break;
+            }
+        }
+        let mut ours =
+            model.orders.iter().filter(|it| self.shard.showtimes[&it.showtime].organisation() == OrganisationId(1));
+        ours.try_for_each(|order| {
+            same(
+                "ledger",
+                &kept.get(&order.order).copied().unwrap_or(0),
+                &(order.captured.amount - order.refunded.amount),
+            )
+        })
     }
 
     /// All orders that match, fetched page by page.

@@ -1,0 +1,151 @@
+//! `OfferTransfer`, `AwaitTransfer`, `RecordTransfer`, `RecordOwnRefund`: money that moves without a provider.
+
+use super::begin_payment::PaymentUnderWay;
+use super::record_payment::check_amount;
+use crate::group_state::{Events, check_text};
+use crate::shard::Shard;
+use crate::shard::deadlines::Due;
+use crate::shard::transactions::{check_memo, check_way};
+use crate::{
+    AwaitTransfer, BY_TRANSFER, Event, Millis, OfferTransfer, OrderState, Outcome, PaymentOutcome, REFERENCE_LEN_MAX,
+    RecordOwnRefund, RecordPayment, RecordRefund, RecordTransfer, Refusal, TRANSFER_DAYS_MAX, Transaction,
+    TransactionKind, TransactionState, TransferTerms,
+};
+
+/// For how long a refund that a provider has not answered keeps the house from paying it itself.
+const UNANSWERED_FOR: Millis = Millis(24 * 60 * 60 * 1_000);
+
+pub(crate) fn check_terms(terms: Option<TransferTerms>) -> Result<(), Refusal> {
+    match terms.map(|terms| terms.days).filter(|days| !(1..=TRANSFER_DAYS_MAX).contains(days)) {
+        Some(days) => Err(Refusal::out_of_bounds("days", format!("{days} is not between 1 and {TRANSFER_DAYS_MAX}"))),
+        None => Ok(()),
+    }
+}
+
+impl Shard {
+    pub(crate) fn offer_transfer(&mut self, ask: &OfferTransfer, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_terms(ask.terms)?;
+        if self.showtime(ask.showtime)?.transfer.get() != ask.terms {
+            self.showtime_mut(ask.showtime).transfer.set(ask.terms);
+            events.push(ask.showtime, Event::TransferOffered { terms: ask.terms });
+        }
+        Ok(Outcome::Done)
+    }
+
+    pub(crate) fn await_transfer(&mut self, ask: &AwaitTransfer, events: &mut Events) -> Result<Outcome, Refusal> {
+        let (id, now) = (ask.order, self.state.now);
+        let order = self.order_of(id, ask.user)?;
+        let is_pending = order.state == OrderState::PendingPayment;
+        if is_pending && self.transactions.of(id).is_some_and(|dealings| dealings.awaits_transfer) {
+            return Ok(Outcome::Ordered { order: Box::new(order.clone()) });
+        }
+        let terms = self.showtime(order.showtime)?.transfer.get();
+        let deadline = terms.map(|terms| terms.deadline(now).min(ask.latest)).filter(|&deadline| deadline > now);
+        let deadline = deadline.ok_or_else(|| Refusal::out_of_bounds("method", "this sale takes no transfers now"))?;
+        if !is_pending {
+            return Err(Refusal::WrongOrderState { state: order.state });
+        }
+        if let Some(&PaymentUnderWay { payment, begun_at }) = self.under_way.get(id.counter()) {
+            return Err(Refusal::PaymentInProgress { payment, begun_at });
+        }
+
+        let (showtime, hold, ticket, before) = (order.showtime, order.hold, order.ticket, order.pay_by);
+        let pay_by = deadline.max(before);
+        self.deadlines.replace(Some(before), Some(pay_by), Due::Order(id));
+        self.end_at(Due::Order(id), pay_by, Millis(0));
+        self.transactions.change(id, |dealings| dealings.awaits_transfer = true);
+        events.push(showtime, Event::TransferAwaited { order: id, hold, pay_by });
+        if let Some(ticket) = ticket {
+            let is_choice =
+                |hold| self.live_hold(hold).is_some_and(|it| it.ticket == Some(ticket) && it.order.is_none());
+            let is_choosing = self.showtimes[&showtime].buyers[&ask.user].holds.iter().any(is_choice);
+            if !is_choosing {
+                self.finish_admission(showtime, ticket, events);
+            }
+        }
+        Ok(Outcome::Ordered { order: Box::new(self.order_mut(id).clone()) })
+    }
+
+    pub(crate) fn record_transfer(&mut self, ask: &RecordTransfer, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_amount(ask.amount, 1)?;
+        check_text("line", &ask.line, 0, REFERENCE_LEN_MAX)?;
+        check_memo(self.state.rules(), &ask.memo)?;
+        let (id, order) = (ask.order, self.order(ask.order)?);
+        let known = |payment| Ok(Outcome::PaymentKnown { payment, order: Box::new(order.clone()) });
+        let all = self.transactions.of(id).map_or(&[][..], |dealings| &dealings.transactions);
+        let mut transfers = all.iter().filter(|it| it.kind == TransactionKind::Payment && it.way == BY_TRANSFER);
+        let has_line = !ask.line.is_empty();
+        if let Some(booked) = transfers.clone().find(|it| it.id == ask.payment || has_line && it.reference == ask.line)
+        {
+            return known(booked.id);
+        }
+        if !has_line && order.state == OrderState::Completed {
+            return Err(Refusal::WrongOrderState { state: order.state });
+        }
+        let is_begun = self.under_way.get(id.counter()).is_some_and(|begun| begun.payment == ask.payment);
+        if is_begun || self.known_payment(order, ask.payment).is_some() || all.iter().any(|it| it.id == ask.payment) {
+            return Err(Refusal::PaymentIdReused);
+        }
+        let is_confirmed = |it: &&Transaction| it.state == TransactionState::Done && it.reference.is_empty();
+        if let Some(confirmed) = transfers.find(|it| has_line && is_confirmed(it) && it.amount == ask.amount).cloned() {
+            let outcome = known(confirmed.id);
+            self.put_transaction(id, Transaction { reference: ask.line.clone(), ..confirmed });
+            return outcome;
+        }
+        self.check_room(id, ask.payment)?;
+
+        let paid =
+            RecordPayment { order: id, payment: ask.payment, outcome: PaymentOutcome::Succeeded, amount: ask.amount };
+        // Money that a provider may be sending back cannot buy seats.
+        let outcome = self.book_payment(&paid, self.open_refund_of(id).is_none(), events)?;
+        let booked = Transaction {
+            state: TransactionState::Done,
+            moved_at: Some(ask.at.min(self.state.now)),
+            reference: ask.line.clone(),
+            memo: ask.memo.clone(),
+            ..Transaction::new(ask.payment, TransactionKind::Payment, BY_TRANSFER, ask.amount, self.state.now)
+        };
+        self.put_transaction(id, booked);
+        Ok(outcome)
+    }
+
+    pub(crate) fn record_own_refund(&mut self, ask: &RecordOwnRefund, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_amount(ask.amount, 1)?;
+        check_way(&ask.way)?;
+        check_memo(self.state.rules(), &ask.memo)?;
+        let (id, now, order) = (ask.order, self.state.now, self.order(ask.order)?);
+        let known = self.transactions.get(id, ask.refund);
+        if known.is_some_and(|it| {
+            (it.kind, it.state, it.amount) == (TransactionKind::Refund, TransactionState::Done, ask.amount)
+        }) {
+            return Ok(Outcome::PaymentKnown { payment: ask.refund, order: Box::new(order.clone()) });
+        }
+        let open = self.open_refund_of(id).cloned();
+        if let Some(open) = &open
+            && (open.state == TransactionState::Pending || open.begun_at + UNANSWERED_FOR > now)
+        {
+            return Err(Refusal::PaymentInProgress { payment: open.id, begun_at: open.begun_at });
+        }
+        if known.is_some() || self.known_payment(order, ask.refund).is_some() {
+            return Err(Refusal::PaymentIdReused);
+        }
+        let paid =
+            RecordRefund { order: id, refund: ask.refund, outcome: PaymentOutcome::Succeeded, amount: ask.amount };
+        self.check_refund(&paid)?;
+        self.check_room(id, ask.refund)?;
+
+        if let Some(open) = open {
+            self.put_transaction(id, Transaction { state: TransactionState::Ended, ..open });
+            self.drop_planned_refund(id);
+        }
+        let outcome = self.record_refund(&paid, events)?;
+        let booked = Transaction {
+            state: TransactionState::Done,
+            moved_at: Some(ask.at.min(now)),
+            memo: ask.memo.clone(),
+            ..Transaction::new(ask.refund, TransactionKind::Refund, &ask.way, ask.amount, now)
+        };
+        self.put_transaction(id, booked);
+        Ok(outcome)
+    }
+}

@@ -1,0 +1,335 @@
+//! What providers call payments and refunds, who asks them next, and money that moves without them.
+
+use super::money::check_amount;
+use super::show::At;
+use super::{Model, bounds, check_len, check_typed};
+use crate::TransactionKind::{Dispute, OutsideRefund, Payment, Refund};
+use crate::TransactionState::{Done, Ended, Failed, Open, Pending};
+use crate::*;
+
+const DAY: u64 = 86_400_000;
+
+impl Model {
+    /// Executes a command, if it is of this topic. It works on a copy, so that a refusal may come at any point.
+    pub(super) fn execute_transactions(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
+        let mut after = self.clone();
+        let outcome = match command {
+            ShardCommand::OpenPayment(ask) => after.open_payment(ask),
+            ShardCommand::OpenRefund(ask) => after.open_refund(ask),
+            ShardCommand::NoteTransaction(ask) => after.note(ask),
+            ShardCommand::SwapMemo(ask) => after.swap_memo(ask),
+            ShardCommand::NoteWithdrawal(ask) => after.note_withdrawal(ask),
+            ShardCommand::TakeLook(ask) => after.take_look(ask),
+            ShardCommand::OfferTransfer(ask) => after.offer_transfer(ask),
+            ShardCommand::AwaitTransfer(ask) => after.await_transfer(ask),
+            ShardCommand::RecordTransfer(ask) => after.record_transfer(ask),
+            ShardCommand::RecordOwnRefund(ask) => after.record_own_refund(ask),
+            _ => return Ok(None),
+        }?;
+        *self = after;
+        Ok(Some(outcome))
+    }
+
+    pub(crate) fn transactions(&self, order: OrderId) -> Vec<Transaction> {
+        self.dealings.get(&order).map(|dealings| dealings.transactions.clone()).unwrap_or_default()
+    }
+
+    fn find(&self, order: OrderId, id: PaymentId) -> Option<Transaction> {
+        self.transactions(order).into_iter().find(|transaction| transaction.id == id)
+    }
+
+    fn named(&self, order: OrderId, id: PaymentId) -> Result<Transaction, Refusal> {
+        self.order_index(order)?;
+        self.find(order, id).ok_or_else(|| bounds("id", "the order has no such transaction"))
+    }
+
+    fn is_recorded(&self, order: OrderId, id: PaymentId) -> bool {
+        let older = self.older_payments.iter().filter(|(of, _)| *of == order).map(|(_, payment)| payment);
+        self.orders[self.order_index(order).unwrap()].payments.iter().chain(older).any(|known| known.payment == id)
+    }
+
+    fn store(&mut self, order: OrderId, mut transaction: Transaction) -> Result<Outcome, Refusal> {
+        if ![Open, Pending].contains(&transaction.state) {
+            transaction.url.clear();
+        }
+        let all = &mut self.dealings.entry(order).or_default().transactions;
+        match all.iter().position(|known| known.id == transaction.id) {
+            Some(at) => all[at] = transaction.clone(),
+            None => {
+                if all.len() == self.bounds.transactions_max {
+                    let spent = all.iter().position(|it| [Failed, Ended].contains(&it.state) && it.moved_at.is_none());
+                    all.remove(spent.ok_or(Refusal::AtCapacity { what: "transactions of the order".into() })?);
+                }
+                all.push(transaction.clone());
+            }
+        }
+        Ok(Outcome::Transacted { transaction: Box::new(transaction) })
+    }
+
+    /// Ends the transaction of a payment that is given up. Gives whether it may be.
+    pub(super) fn may_give_up(&mut self, order: OrderId, id: PaymentId) -> bool {
+        match self.find(order, id).filter(|known| known.kind == Payment && known.is_under_way()) {
+            Some(known) if !known.reference.is_empty() => false,
+            Some(known) => self.store(order, Transaction { state: Ended, ..known }).is_ok(),
+            None => true,
+        }
+    }
+
+    /// Gives a transaction the outcome that was recorded.
+    pub(super) fn conclude(&mut self, order: OrderId, of: (PaymentId, bool), outcome: PaymentOutcome, amount: Money) {
+        let kind = if of.1 { Refund } else { Payment };
+        let Some(mut known) = self.find(order, of.0).filter(|known| known.kind == kind) else { return };
+        if outcome == PaymentOutcome::Succeeded {
+            (known.state, known.amount, known.moved_at) = (Done, amount, Some(self.now));
+        } else {
+            (known.state, known.returned_at) = (Failed, known.moved_at.map(|_| self.now));
+        }
+        self.store(order, known).unwrap();
+    }
+
+    fn open_payment(&mut self, ask: &OpenPayment) -> Result<Outcome, Refusal> {
+        check_len("way", &ask.way, 1, 40)?;
+        let (order, user, payment) = (ask.order, ask.user, ask.payment);
+        let OrderView { total, user: owner, .. } = self.orders[self.order_index(order)?];
+        let known = self.find(order, payment);
+        match known.clone().filter(|_| owner == user && !self.is_recorded(order, payment)) {
+            Some(known) if known.kind != Payment => return Err(Refusal::PaymentIdReused),
+            Some(known) if !known.is_under_way() && !known.reference.is_empty() => return self.store(order, known),
+            _ => {}
+        }
+        match self.begin_payment(&BeginPayment { order, user, payment })? {
+            Outcome::Done => {
+                let fresh = Transaction::new(payment, Payment, &ask.way, total, self.now);
+                self.store(order, known.filter(Transaction::is_under_way).unwrap_or(fresh))
+            }
+            recorded => Ok(recorded),
+        }
+    }
+
+    fn open_refund(&mut self, ask: &OpenRefund) -> Result<Outcome, Refusal> {
+        check_len("way", &ask.way, 1, 40)?;
+        check_amount(ask.amount, 1)?;
+        self.order_index(ask.order)?;
+        if let Some(known) = self.find(ask.order, ask.refund) {
+            return if known.kind == Refund { self.store(ask.order, known) } else { Err(Refusal::PaymentIdReused) };
+        }
+        let due = match self.due_refunds.get(&ask.order) {
+            Some(due) if (due.refund, due.amount.currency) == (ask.refund, ask.amount.currency) => due.amount.amount,
+            _ => 0,
+        };
+        if due < ask.amount.amount {
+            return Err(Refusal::MoreThanDue { due });
+        }
+        let fresh = Transaction::new(ask.refund, Refund, &ask.way, ask.amount, self.now);
+        self.store(ask.order, Transaction { of: ask.of, ..fresh })
+    }
+
+    /// Whether somebody should ask about it, and if so whether it is a refund.
+    fn is_asked_about(&self, order: OrderId, id: PaymentId) -> Option<bool> {
+        let payment = self.under_way.get(&order).filter(|begun| begun.0 == id).map(|_| false);
+        payment.or(self.due_refunds.get(&order).filter(|due| due.refund == id).map(|_| true))
+    }
+
+    fn note(&mut self, ask: &NoteTransaction) -> Result<Outcome, Refusal> {
+        check_len("reference", &ask.reference, 0, 255)?;
+        check_len("charge", &ask.charge, 0, 255)?;
+        check_len("url", &ask.url, 0, 2_000)?;
+        if [Some(Done), Some(Failed)].contains(&ask.state) {
+            return Err(bounds("state", "an outcome is recorded, not noted"));
+        }
+        let mut known = self.named(ask.order, ask.id)?;
+        let is_refund = known.kind == Refund;
+        let is_live = [Payment, Refund].contains(&known.kind)
+            && known.is_under_way()
+            && self.is_asked_about(ask.order, ask.id) == Some(is_refund);
+        if is_live && known.reference.is_empty() {
+            known.reference.clone_from(&ask.reference);
+        }
+        if known.reference != ask.reference {
+            return self.store(ask.order, known);
+        }
+        known.charge = if known.charge.is_empty() { ask.charge.clone() } else { known.charge };
+        known.url = if known.url.is_empty() { ask.url.clone() } else { known.url };
+        if is_live {
+            self.looks.extend(ask.look_at.map(|at| ((ask.order, is_refund), at)));
+            match ask.state {
+                Some(Ended) if !is_refund => {
+                    known.state = Ended;
+                    self.end_payment(ask.order, ask.id);
+                }
+                Some(Ended) | None => {}
+                Some(state) => known.state = state,
+            }
+        }
+        self.store(ask.order, known)
+    }
+
+    fn swap_memo(&mut self, ask: &SwapMemo) -> Result<Outcome, Refusal> {
+        check_typed(self.level, "memo", &ask.to, 0, 200)?;
+        let known = self.named(ask.order, ask.id)?;
+        let memo = if known.memo == ask.from { ask.to.clone() } else { known.memo.clone() };
+        self.store(ask.order, Transaction { memo, ..known })
+    }
+
+    fn note_withdrawal(&mut self, ask: &NoteWithdrawal) -> Result<Outcome, Refusal> {
+        check_len("reference", &ask.reference, 1, 255)?;
+        check_amount(ask.amount, 1)?;
+        let rank = |state| [Pending, Done, Ended].iter().position(|other| *other == state);
+        if ![Dispute, OutsideRefund].contains(&ask.kind) || rank(ask.state).is_none() {
+            return Err(bounds("kind", "it is no withdrawal"));
+        }
+        let mut fresh = Transaction::new(ask.id, ask.kind, &self.named(ask.order, ask.of)?.way, ask.amount, self.now);
+        (fresh.of, fresh.moved_at, fresh.reference) = (Some(ask.of), Some(self.now), ask.reference.clone());
+        let mut known = self.find(ask.order, ask.id).unwrap_or(fresh);
+        if known.kind != ask.kind {
+            return Err(Refusal::PaymentIdReused);
+        }
+        if rank(ask.state) > rank(known.state) {
+            (known.state, known.returned_at) = (ask.state, Some(self.now).filter(|_| ask.state == Ended));
+        }
+        self.store(ask.order, known)
+    }
+
+    fn take_look(&mut self, ask: &TakeLook) -> Result<Outcome, Refusal> {
+        self.order_index(ask.order)?;
+        let is_refund = self.is_asked_about(ask.order, ask.id).ok_or(Refusal::InUse)?;
+        let before = self.looks.insert((ask.order, is_refund), ask.until);
+        if before > Some(self.now) { Err(Refusal::InUse) } else { Ok(Outcome::Done) }
+    }
+
+    fn offer_transfer(&mut self, ask: &OfferTransfer) -> Result<Outcome, Refusal> {
+        if let Some(TransferTerms { days: days @ (0 | 91..), .. }) = ask.terms {
+            return Err(bounds("days", format!("{days} is not between 1 and 90")));
+        }
+        self.show(ask.showtime)?;
+        if self.transfers.remove(&ask.showtime) != ask.terms {
+            self.tell_of(ask.showtime, Event::TransferOffered { terms: ask.terms });
+        }
+        self.transfers.extend(ask.terms.map(|terms| (ask.showtime, terms)));
+        Ok(Outcome::Done)
+    }
+
+    fn await_transfer(&mut self, ask: &AwaitTransfer) -> Result<Outcome, Refusal> {
+        let index = self.order_index(ask.order)?;
+        let OrderView { user, showtime, state, hold, ticket, pay_by, .. } = self.orders[index];
+        if user != ask.user {
+            return Err(Refusal::NoSuchOrder);
+        }
+        let waits = std::mem::replace(&mut self.dealings.entry(ask.order).or_default().awaits_transfer, true);
+        if !waits || state != OrderState::PendingPayment {
+            let end = |terms: &TransferTerms| (self.now.0 + u64::from(terms.days) * DAY).min(terms.until.0);
+            let end = Timestamp(self.transfers.get(&showtime).map_or(0, end)).min(ask.latest);
+            if end <= self.now {
+                return Err(bounds("method", "this sale takes no transfers now"));
+            }
+            if state != OrderState::PendingPayment {
+                return Err(Refusal::WrongOrderState { state });
+            }
+            if let Some(&(payment, begun_at)) = self.under_way.get(&ask.order) {
+                return Err(Refusal::PaymentInProgress { payment, begun_at });
+            }
+            let pay_by = pay_by.max(end);
+            (self.orders[index].pay_by, self.holds.get_mut(&hold).unwrap().expires_at) = (pay_by, pay_by);
+            self.tell_of(showtime, Event::TransferAwaited { order: ask.order, hold, pay_by });
+            let chooses = self.holds.values().any(|it| (it.showtime, it.ticket, it.order) == (showtime, ticket, None));
+            if let Some(number) = ticket.filter(|_| !chooses) {
+                let ticket = &mut self.show_mut(showtime).tickets[number.0 as usize - 1];
+                if matches!(ticket.at, At::Shopping(_)) {
+                    ticket.put(At::Done);
+                    self.tell_of(showtime, Event::AdmissionDone { ticket: number });
+                }
+            }
+        }
+        Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) })
+    }
+
+    /// The planned refund, if a provider was asked for it.
+    fn asked_refund(&self, order: OrderId) -> Option<Transaction> {
+        self.find(order, self.due_refunds.get(&order)?.refund).filter(Transaction::is_under_way)
+    }
+
+    fn record_transfer(&mut self, ask: &RecordTransfer) -> Result<Outcome, Refusal> {
+        check_amount(ask.amount, 1)?;
+        check_len("line", &ask.line, 0, 255)?;
+        check_typed(self.level, "memo", &ask.memo, 0, 200)?;
+        let RecordTransfer { order, payment, amount, .. } = *ask;
+        let before = Box::new(self.orders[self.order_index(order)?].clone());
+        let mut transfers = self.transactions(order);
+        transfers.retain(|it| it.kind == Payment && it.way == "transfer");
+        let by_hand = ask.line.is_empty();
+        if let Some(it) = transfers.iter().find(|it| it.id == payment || !by_hand && it.reference == ask.line) {
+            return Ok(Outcome::PaymentKnown { payment: it.id, order: before });
+        }
+        if by_hand && before.state == OrderState::Completed {
+            return Err(Refusal::WrongOrderState { state: before.state });
+        }
+        let is_used = self.is_recorded(order, payment) || self.find(order, payment).is_some();
+        if is_used || self.is_asked_about(order, payment) == Some(false) {
+            return Err(Refusal::PaymentIdReused);
+        }
+        let confirmed = transfers.into_iter().find(|it| (it.state, &*it.reference, it.amount) == (Done, "", amount));
+        if let Some(it) = confirmed.filter(|_| !by_hand) {
+            self.store(order, Transaction { reference: ask.line.clone(), ..it.clone() })?;
+            return Ok(Outcome::PaymentKnown { payment: it.id, order: before });
+        }
+        let mut booked = Transaction::new(payment, Payment, "transfer", amount, self.now);
+        (booked.state, booked.moved_at) = (Done, Some(ask.at.min(self.now)));
+        (booked.reference, booked.memo) = (ask.line.clone(), ask.memo.clone());
+        self.store(order, booked.clone())?;
+        let adds_up = self.asked_refund(order).is_none();
+        let outcome =
+            self.pay(&RecordPayment { order, payment, outcome: PaymentOutcome::Succeeded, amount }, adds_up)?;
+        self.store(order, booked)?;
+        Ok(outcome)
+    }
+
+    fn record_own_refund(&mut self, ask: &RecordOwnRefund) -> Result<Outcome, Refusal> {
+        check_amount(ask.amount, 1)?;
+        check_len("way", &ask.way, 1, 40)?;
+        check_typed(self.level, "memo", &ask.memo, 0, 200)?;
+        let RecordOwnRefund { order, refund, amount, .. } = *ask;
+        let before = Box::new(self.orders[self.order_index(order)?].clone());
+        let known = self.find(order, refund);
+        if known.as_ref().is_some_and(|it| it.kind == Refund && it.state == Done && it.amount == amount) {
+            return Ok(Outcome::PaymentKnown { payment: refund, order: before });
+        }
+        let asked = self.asked_refund(order);
+        if let Some(it) = asked.as_ref().filter(|it| it.state == Pending || self.now.0 < it.begun_at.0 + DAY) {
+            return Err(Refusal::PaymentInProgress { payment: it.id, begun_at: it.begun_at });
+        }
+        if known.is_some() || self.is_recorded(order, refund) {
+            return Err(Refusal::PaymentIdReused);
+        }
+        let told = RecordRefund { order, refund, outcome: PaymentOutcome::Succeeded, amount };
+        let outcome = self.repay(&told)?;
+        let mut booked = Transaction::new(refund, Refund, &ask.way, amount, self.now);
+        (booked.state, booked.moved_at, booked.memo) = (Done, Some(ask.at.min(self.now)), ask.memo.clone());
+        self.store(order, booked)?;
+        if let Some(asked) = asked {
+            self.store(order, Transaction { state: Ended, ..asked })?;
+            self.due_refunds.remove(&order);
+        }
+        self.plan_refund(order, Some(&told));
+        Ok(outcome)
+    }
+
+    pub(crate) fn money_view(&self, order: &OrderView) -> MoneyView {
+        MoneyView {
+            order: order.clone(),
+            dealings: self.dealings.get(&order.order).cloned().unwrap_or_default(),
+            payment: self.under_way.get(&order.order).copied(),
+            refund: self.due_refunds.get(&order.order).copied(),
+        }
+    }
+
+    /// What gateways should ask about now.
+    pub(crate) fn money_due(&self) -> Vec<MoneyView> {
+        let is_due = |order: &OrderView, is_refund| self.looks.get(&(order.order, is_refund)) <= Some(&self.now);
+        let due = self.orders.iter().map(|order| {
+            let view = self.money_view(order);
+            let payment = view.payment.filter(|_| is_due(order, false));
+            MoneyView { payment, refund: view.refund.filter(|it| it.from <= self.now && is_due(order, true)), ..view }
+        });
+        due.filter(|view| view.payment.is_some() || view.refund.is_some()).collect()
+    }
+}

@@ -1,0 +1,380 @@
+//! The commands about transactions and transfers.
+
+use super::money::{has_order, order_in};
+use super::*;
+use TransactionState::{Done, Ended, Open, Pending};
+
+const NO_ORDER: OrderId = OrderId::new(GROUP, 9);
+const TERMS: TransferTerms = TransferTerms { days: 7, until: Timestamp(1 << 40) };
+
+pub(super) fn entries() -> Vec<Entry> {
+    vec![
+        open_payment(),
+        open_refund(),
+        note_transaction(),
+        swap_memo(),
+        note_withdrawal(),
+        take_look(),
+        offer_transfer(),
+        await_transfer(),
+        record_transfer(),
+        record_own_refund(),
+    ]
+}
+
+/// `p1`, or the whole number of a planned refund.
+fn id_in(word: &str) -> PaymentId {
+    PaymentId(word[1..].parse().unwrap())
+}
+
+/// The value of `name=value`, or nothing.
+fn option<'a>(words: &[&'a str], name: &str) -> &'a str {
+    words.iter().find_map(|word| word.strip_prefix(name)?.strip_prefix('=')).unwrap_or_default()
+}
+
+fn state_in(words: &[&str]) -> Option<TransactionState> {
+    let states = [("open", Open), ("pending", Pending), ("done", Done), ("ended", Ended)];
+    states.into_iter().find(|(name, _)| words.contains(name)).map(|(_, state)| state)
+}
+
+fn has_transactions(model: &Model, _: &Show) -> bool {
+    model.dealings.values().any(|dealings| !dealings.transactions.is_empty())
+}
+
+/// Mostly a transaction that exists, and of those mostly one of the last.
+fn some_transaction(dice: &mut Dice, model: &Model, of: &Subject) -> (OrderId, PaymentId) {
+    let all =
+        model.dealings.iter().flat_map(|(&order, dealings)| dealings.transactions.iter().map(move |it| (order, it.id)));
+    let last: Vec<_> = all.rev().take(4).collect();
+    if last.is_empty() || dice.one_in(10) { (of.order.0, PaymentId(dice.below(6))) } else { dice.pick(&last) }
+}
+
+/// The order has as many transactions as it may, and none can make room. It owes money, and is not paid.
+fn fill(world: &mut World) {
+    while world.shard.check_room(ORDER, PaymentId(u64::MAX)).is_ok() {
+        let id = PaymentId(1_000 + world.shard.transactions.of(ORDER).map_or(0, |it| it.transactions.len() as u64));
+        let dispute = Transaction::new(id, TransactionKind::Dispute, "card", eur(1), Timestamp(0));
+        world.shard.put_transaction(ORDER, dispute);
+    }
+}
+
+fn opened(order: OrderId, user: UserId, payment: u64, way: &str) -> ShardCommand {
+    ShardCommand::OpenPayment(OpenPayment { order, user, payment: PaymentId(payment), way: way.into() })
+}
+
+fn open_payment() -> Entry {
+    Entry {
+        verb: "send",
+        read: |Line { words, user, .. }| opened(order_in(words), user, id_in(words[1]).0, "card"),
+        samples: vec![(8_100, opened(ORDER, USER, 11, "stripe"))],
+        granted: vec![(opened(ORDER, user_id("eve"), 7, "card"), nothing)],
+        refused: |_| {
+            vec![
+                row!(OpenPayment, "OutOfBounds", |ask| ask.way.clear()),
+                row!(OpenPayment, "NoSuchOrder", |ask| ask.user = user_id("bob")),
+                apart(row!(OpenPayment, "WrongOrderState", "5s eve cancel o1", |_ask| {}), &["PaymentInProgress"]),
+                row!(OpenPayment, "PaymentInProgress", "5s eve begin o1 p1", |_ask| {}),
+                apart(
+                    row!(
+                        OpenPayment,
+                        "PaymentIdReused",
+                        "5s eve pay o1 p1 ok 500; 5s org repay o1 r7 ok 500",
+                        |_ask| {}
+                    ),
+                    &["WrongOrderState", "PaymentInProgress"],
+                ),
+                prepared(row!(OpenPayment, "AtCapacity", |_ask| {}), fill),
+            ]
+        },
+        weight: 20,
+        may_matter: |model, _| has_order(model, OrderState::PendingPayment),
+        draw: |dice, _, of| opened(of.order.0, of.order.1, dice.below(8), if dice.one_in(30) { "" } else { "card" }),
+    }
+}
+
+fn asked_back(order: OrderId, refund: PaymentId, amount: Money) -> ShardCommand {
+    ShardCommand::OpenRefund(OpenRefund { order, refund, of: Some(PaymentId(1)), way: "card".into(), amount })
+}
+
+/// The order owes 500, and the refund that is planned for it has the id 7.
+fn owe(world: &mut World) {
+    script(world, "5s eve send o1 p1; 5s eve pay o1 p1 ok 500");
+    world.shard.due_refunds.get_mut(1).unwrap().refund = PaymentId(7);
+}
+
+fn raise_and_owe(world: &mut World) {
+    script(world, "5s org raise 3");
+    owe(world);
+}
+
+fn open_refund() -> Entry {
+    Entry {
+        verb: "askback",
+        read: |Line { words, .. }| asked_back(order_in(words), id_in(words[1]), eur(words[2].parse().unwrap())),
+        samples: vec![(8_110, asked_back(ORDER, PaymentId(12), eur(500)))],
+        granted: vec![(asked_back(ORDER, PaymentId(7), eur(500)), raise_and_owe)],
+        refused: |_| {
+            vec![
+                row!(OpenRefund, "OutOfBounds", |ask| ask.way.clear()),
+                row!(OpenRefund, "NoSuchOrder", |ask| ask.order = NO_ORDER),
+                row!(OpenRefund, "PaymentIdReused", |ask| ask.refund = PaymentId(1)),
+                row!(OpenRefund, "MoreThanDue", |ask| ask.amount.amount = 501),
+                prepared(row!(OpenRefund, "AtCapacity", |_ask| {}), fill),
+            ]
+        },
+        weight: 15,
+        may_matter: |model, _| !model.due_refunds.is_empty(),
+        draw: |dice, model, of| {
+            let planned: Vec<_> = model.due_refunds.iter().map(|(&order, &due)| (order, due)).collect();
+            if planned.is_empty() || dice.one_in(6) {
+                return asked_back(of.order.0, PaymentId(dice.below(8)), of.amount(dice));
+            }
+            let (order, due) = dice.pick(&planned);
+            asked_back(order, due.refund, Money { amount: due.amount.amount + dice.pick(&[0, 0, -1, 1]), ..due.amount })
+        },
+    }
+}
+
+fn note_transaction() -> Entry {
+    let noted =
+        |id| NoteTransaction { order: ORDER, id: PaymentId(id), reference: "cs_1".into(), ..Default::default() };
+    let (charge, url, state, look_at) =
+        ("pi_1".into(), "https://pay.example/1".into(), Some(Pending), Some(Timestamp(9)));
+    Entry {
+        verb: "note",
+        read: |Line { words, .. }| {
+            let [reference, charge, url] = ["as", "charge", "url"].map(|name| option(words, name).to_owned());
+            let look_at = Some(option(words, "look")).filter(|at| !at.is_empty()).map(|at| Timestamp(parse_time(at)));
+            let (order, id, state) = (order_in(words), id_in(words[1]), state_in(words));
+            ShardCommand::NoteTransaction(NoteTransaction { order, id, reference, charge, url, state, look_at })
+        },
+        samples: vec![(
+            8_120,
+            ShardCommand::NoteTransaction(NoteTransaction { charge, url, state, look_at, ..noted(11) }),
+        )],
+        granted: vec![(ShardCommand::NoteTransaction(noted(1)), |world| script(world, "5s eve send o1 p1"))],
+        refused: |_| {
+            vec![
+                row!(NoteTransaction, "OutOfBounds", |ask| ask.state = Some(Done)),
+                row!(NoteTransaction, "NoSuchOrder", |ask| ask.order = NO_ORDER),
+                dependent(row!(NoteTransaction, "OutOfBounds", |ask| ask.id = PaymentId(2))),
+            ]
+        },
+        weight: 20,
+        may_matter: has_transactions,
+        draw: |dice, model, of| {
+            let (order, id) = some_transaction(dice, model, of);
+            let [reference, charge, url] = [(); 3].map(|()| dice.pick(&["", "a", "a", "a", "b"]).to_owned());
+            let state = dice.pick(&[None, None, Some(Open), Some(Pending), Some(Pending), Some(Ended), Some(Done)]);
+            let look_at = dice.one_in(2).then(|| model.now + Millis(dice.below(2_000)));
+            ShardCommand::NoteTransaction(NoteTransaction { order, id, reference, charge, url, state, look_at })
+        },
+    }
+}
+
+fn swapped((order, id): (OrderId, PaymentId), from: &str, to: &str) -> ShardCommand {
+    ShardCommand::SwapMemo(SwapMemo { order, id, from: from.into(), to: to.into() })
+}
+
+fn swap_memo() -> Entry {
+    Entry {
+        verb: "memo",
+        read: |Line { words, .. }| swapped((order_in(words), id_in(words[1])), option(words, "from"), words[2]),
+        samples: vec![(8_130, swapped((ORDER, PaymentId(11)), "", "paid"))],
+        granted: vec![(swapped((ORDER, PaymentId(1)), "", "paid"), |world| script(world, "5s eve send o1 p1"))],
+        refused: |_| {
+            vec![
+                row!(SwapMemo, "OutOfBounds", |ask| ask.to = long(201)),
+                row!(SwapMemo, "NoSuchOrder", |ask| ask.order = NO_ORDER),
+                dependent(row!(SwapMemo, "OutOfBounds", |ask| ask.id = PaymentId(2))),
+            ]
+        },
+        weight: 3,
+        may_matter: has_transactions,
+        draw: |dice, model, of| {
+            swapped(some_transaction(dice, model, of), dice.pick(&["", "a"]), dice.pick(&["a", "b"]))
+        },
+    }
+}
+
+fn withdrawn((order, of): (OrderId, PaymentId), id: u64, state: TransactionState) -> NoteWithdrawal {
+    let (id, kind, reference) = (PaymentId(id), TransactionKind::Dispute, "du_1".into());
+    NoteWithdrawal { order, id, of, kind, state, amount: eur(500), reference }
+}
+
+fn note_withdrawal() -> Entry {
+    let disputed = |of, id| ShardCommand::NoteWithdrawal(withdrawn((ORDER, PaymentId(of)), id, Pending));
+    Entry {
+        verb: "dispute",
+        read: |Line { words, .. }| {
+            let of = (order_in(words), id_in(words[1]));
+            ShardCommand::NoteWithdrawal(withdrawn(of, id_in(words[2]).0, state_in(words).unwrap()))
+        },
+        samples: vec![(8_140, disputed(11, 13))],
+        granted: vec![(disputed(1, 8), raise_and_owe)],
+        refused: |_| {
+            vec![
+                row!(NoteWithdrawal, "OutOfBounds", |ask| ask.state = Open),
+                row!(NoteWithdrawal, "NoSuchOrder", |ask| ask.order = NO_ORDER),
+                dependent(row!(NoteWithdrawal, "OutOfBounds", |ask| ask.of = PaymentId(2))),
+                row!(NoteWithdrawal, "PaymentIdReused", |ask| ask.id = PaymentId(1)),
+                prepared(row!(NoteWithdrawal, "AtCapacity", |_ask| {}), fill),
+            ]
+        },
+        weight: 8,
+        may_matter: has_transactions,
+        draw: |dice, model, of| {
+            let (id, state) = (dice.pick(&[1, 20, 20, 21, 22, 23]), dice.pick(&[Pending, Pending, Done, Ended, Open]));
+            let kind = if dice.one_in(4) { TransactionKind::OutsideRefund } else { TransactionKind::Dispute };
+            ShardCommand::NoteWithdrawal(NoteWithdrawal {
+                kind,
+                ..withdrawn(some_transaction(dice, model, of), id, state)
+            })
+        },
+    }
+}
+
+fn looked((order, id): (OrderId, PaymentId), until: u64) -> ShardCommand {
+    ShardCommand::TakeLook(TakeLook { order, id, until: Timestamp(until) })
+}
+
+fn take_look() -> Entry {
+    Entry {
+        verb: "look",
+        read: |Line { words, .. }| looked((order_in(words), id_in(words[1])), parse_time(words[2])),
+        samples: vec![(8_150, looked((ORDER, PaymentId(11)), 9_000))],
+        granted: vec![(looked((ORDER, PaymentId(1)), 9_000), |world| script(world, "5s eve begin o1 p1"))],
+        refused: |_| {
+            vec![
+                row!(TakeLook, "NoSuchOrder", |ask| ask.order = NO_ORDER),
+                row!(TakeLook, "InUse", "5s gw look o1 p1 6s", |_ask| {}),
+            ]
+        },
+        weight: 8,
+        may_matter: |model, _| !model.under_way.is_empty() || !model.due_refunds.is_empty(),
+        draw: |dice, model, of| {
+            let payments = model.under_way.iter().map(|(&order, begun)| (order, begun.0));
+            let refunds = model.due_refunds.iter().map(|(&order, due)| (order, due.refund));
+            let all: Vec<_> = payments.chain(refunds).chain([(of.order.0, PaymentId(1))]).collect();
+            looked(dice.pick(&all), model.now.0 + dice.below(3_000))
+        },
+    }
+}
+
+fn offered(showtime: ShowtimeId, terms: Option<TransferTerms>) -> ShardCommand {
+    ShardCommand::OfferTransfer(OfferTransfer { showtime, terms })
+}
+
+fn offer_transfer() -> Entry {
+    Entry {
+        verb: "transfers",
+        read: |Line { words, showtime, .. }| {
+            let terms =
+                |days: &&str| TransferTerms { days: days.parse().unwrap(), until: Timestamp(parse_time(words[1])) };
+            offered(showtime, words.first().map(terms))
+        },
+        samples: vec![(8_160, offered(SHOWTIME, Some(TERMS)))],
+        granted: vec![(offered(SHOWTIME, Some(TERMS)), nothing)],
+        refused: |_| {
+            vec![
+                row!(OfferTransfer, "OutOfBounds", |ask| ask.terms = Some(TransferTerms { days: 91, ..TERMS })),
+                row!(OfferTransfer, "NoSuchShowtime", |ask| ask.showtime = another()),
+            ]
+        },
+        weight: 8,
+        may_matter: |_, _| true,
+        draw: |dice, model, of| {
+            let until = model.now + Millis(dice.pick(&[500, 20_000, 700_000, 1 << 40]));
+            let terms = TransferTerms { days: dice.pick(&[0, 1, 1, 7, 90, 90]), until };
+            offered(of.showtime, Some(terms).filter(|_| !dice.one_in(8)))
+        },
+    }
+}
+
+fn awaited((order, user): (OrderId, UserId), latest: u64) -> ShardCommand {
+    ShardCommand::AwaitTransfer(AwaitTransfer { order, user, latest: Timestamp(latest) })
+}
+
+fn await_transfer() -> Entry {
+    Entry {
+        verb: "invoice",
+        read: |Line { words, user, .. }| {
+            awaited((order_in(words), user), words.get(1).map_or(u64::MAX, |at| parse_time(at)))
+        },
+        samples: vec![(8_170, awaited((ORDER, USER), 1 << 40))],
+        granted: vec![(awaited((ORDER, user_id("eve")), 1 << 40), |world| script(world, "5s org transfers 7 9000s"))],
+        refused: |_| {
+            vec![
+                row!(AwaitTransfer, "NoSuchOrder", |ask| ask.user = user_id("bob")),
+                dependent(row!(AwaitTransfer, "OutOfBounds", "5s org transfers", |_ask| {})),
+                apart(row!(AwaitTransfer, "WrongOrderState", "5s eve cancel o1", |_ask| {}), &["PaymentInProgress"]),
+                row!(AwaitTransfer, "PaymentInProgress", "5s eve begin o1 p1", |_ask| {}),
+            ]
+        },
+        weight: 12,
+        may_matter: |model, _| !model.transfers.is_empty() && has_order(model, OrderState::PendingPayment),
+        draw: |dice, model, of| awaited(of.order, model.now.0 + dice.pick(&[0, 30_000, 1 << 40, 1 << 40])),
+    }
+}
+
+fn arrived(order: OrderId, payment: u64, amount: Money, line: &str) -> ShardCommand {
+    let (payment, at) = (PaymentId(payment), Timestamp(3_000));
+    ShardCommand::RecordTransfer(RecordTransfer { order, payment, amount, at, line: line.into(), memo: text() })
+}
+
+fn record_transfer() -> Entry {
+    Entry {
+        verb: "transfer",
+        read: |Line { words, .. }| {
+            arrived(order_in(words), id_in(words[1]).0, eur(words[2].parse().unwrap()), option(words, "line"))
+        },
+        samples: vec![(8_180, arrived(ORDER, 14, eur(500), "line"))],
+        granted: vec![(arrived(ORDER, 7, eur(10_000), ""), nothing)],
+        refused: |_| {
+            vec![
+                row!(RecordTransfer, "OutOfBounds", |ask| ask.amount.amount = 0),
+                row!(RecordTransfer, "NoSuchOrder", |ask| ask.order = NO_ORDER),
+                row!(RecordTransfer, "WrongOrderState", "5s eve pay o1 p1 ok 10000", |_ask| {}),
+                row!(RecordTransfer, "PaymentIdReused", "5s eve pay o1 p7 no 10000", |_ask| {}),
+                prepared(row!(RecordTransfer, "AtCapacity", |_ask| {}), fill),
+            ]
+        },
+        weight: 25,
+        may_matter: |model, _| !model.orders.is_empty(),
+        draw: |dice, _, of| {
+            let amount = of.amount(dice);
+            let amount = Money { amount: amount.amount * dice.pick(&[1, 1, 2, 3]) / 2, ..amount };
+            arrived(of.order.0, dice.pick(&[1, 30, 31, 32, 33]), amount, dice.pick(&["", "", "x", "y", "z"]))
+        },
+    }
+}
+
+fn paid_back(order: OrderId, refund: u64, amount: Money) -> ShardCommand {
+    let (refund, way, at) = (PaymentId(refund), "cash".into(), Timestamp(4_000));
+    ShardCommand::RecordOwnRefund(RecordOwnRefund { order, refund, amount, way, at, memo: text() })
+}
+
+fn record_own_refund() -> Entry {
+    Entry {
+        verb: "handback",
+        read: |Line { words, .. }| paid_back(order_in(words), id_in(words[1]).0, eur(words[2].parse().unwrap())),
+        samples: vec![(8_190, paid_back(ORDER, 15, eur(500)))],
+        granted: vec![(paid_back(ORDER, 8, eur(500)), raise_and_owe)],
+        refused: |_| {
+            vec![
+                row!(RecordOwnRefund, "OutOfBounds", |ask| ask.way.clear()),
+                row!(RecordOwnRefund, "NoSuchOrder", |ask| ask.order = NO_ORDER),
+                apart(
+                    row!(RecordOwnRefund, "PaymentInProgress", "5s gw askback o1 r7 500", |_ask| {}),
+                    &["AtCapacity"],
+                ),
+                row!(RecordOwnRefund, "PaymentIdReused", |ask| ask.refund = PaymentId(1)),
+                row!(RecordOwnRefund, "MoreThanDue", |ask| ask.amount.amount = 501),
+                prepared(row!(RecordOwnRefund, "AtCapacity", |_ask| {}), fill),
+            ]
+        },
+        weight: 8,
+        may_matter: |model, _| model.orders.iter().any(|order| order.refund_due.amount > 0),
+        draw: |dice, _, of| paid_back(of.order.0, dice.pick(&[1, 40, 41, 42]), eur(of.due / dice.pick(&[1, 1, 2]))),
+    }
+}
