@@ -1,0 +1,209 @@
+//! Mollie, by its payments on its own page. A payment has one name there, and a notice is that name, unsigned.
+
+use crate::amounts::{decimal, from_decimal};
+use crate::pace::{Limits, Pace};
+use crate::wire::{self, Call, Transport, Wire};
+use crate::{
+    Abilities, Asked, BadNotice, Begin, Begun, Cancel, Cause, Notice, Payment, Provider, ProviderError, Repay, Return,
+    ReturnState, Status,
+};
+use serde::Deserialize;
+use serde_json::{Value, json};
+use std::sync::Arc;
+use vestibule_engine::{Currency, Money, Timestamp};
+
+/// Where Mollie is.
+pub(crate) const URL: &str = "https://api.mollie.com";
+
+/// The length of the pages of a list: an answer has at most 64 KiB.
+const PAGE_LEN: u32 = 25;
+const PAGES_MAX: usize = 8;
+
+/// One account at Mollie.
+pub(crate) struct Mollie {
+    wire: Wire,
+    /// What its page offers.
+    methods: Vec<String>,
+    is_test: bool,
+}
+
+/// A payment, a refund or a chargeback.
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct Resource {
+    id: String,
+    amount: Amount,
+    #[serde(default)]
+    status: String,
+    #[serde(default)]
+    metadata: Value,
+    reversed_at: Option<String>,
+    #[serde(default, rename = "_links")]
+    links: Value,
+}
+
+#[derive(Deserialize)]
+struct Amount {
+    currency: String,
+    value: String,
+}
+
+#[derive(Deserialize)]
+struct List {
+    #[serde(default, rename = "_embedded")]
+    lists: std::collections::BTreeMap<String, Vec<Resource>>,
+    #[serde(default, rename = "_links")]
+    links: Value,
+}
+
+fn written(money: Money) -> Value {
+    json!({"currency": money.currency.to_string(), "value": decimal(money)})
+}
+
+impl Resource {
+    fn money(&self) -> Result<Money, ProviderError> {
+        let Amount { currency, value } = &self.amount;
+        let money = Currency::new(currency).and_then(|currency| from_decimal(value, currency));
+        money.ok_or_else(|| ProviderError::NoAnswer(format!("{value} {currency} is no amount")))
+    }
+
+    fn refund(self) -> Result<Return, ProviderError> {
+        let ours = self.metadata["refund"].as_str().and_then(|id| id.parse().ok());
+        let state = match &*self.status {
+            "refunded" => ReturnState::Done,
+            "failed" | "canceled" => ReturnState::Failed,
+            _ => ReturnState::Pending,
+        };
+        Ok(Return {
+            amount: self.money()?,
+            reference: self.id,
+            cause: ours.map_or(Cause::Outside, Cause::Refund),
+            state,
+        })
+    }
+
+    fn chargeback(self) -> Result<Return, ProviderError> {
+        let state = if self.reversed_at.is_some() { ReturnState::Failed } else { ReturnState::Done };
+        Ok(Return { amount: self.money()?, reference: self.id, cause: Cause::Dispute, state })
+    }
+}
+
+impl Mollie {
+    pub(crate) fn new(
+        transport: Arc<dyn Transport>,
+        base: &str,
+        key: &str,
+        methods: Vec<String>,
+        limits: Limits,
+    ) -> Result<Self, http::Error> {
+        let (headers, base) = (wire::headers(key, &[("content-type", "application/json")])?, base.to_owned());
+        let wire = Wire { transport, base, headers, pace: Pace::new(limits), reason: |body| body["detail"].as_str() };
+        Ok(Self { wire, methods, is_test: key.starts_with("test_") })
+    }
+
+    async fn list(&self, what: &'static str, payment: &str) -> Result<Vec<Resource>, ProviderError> {
+        let (mut all, mut query) = (Vec::new(), format!("limit={PAGE_LEN}"));
+        for _ in 0..PAGES_MAX {
+            let page: List = self.wire.ask(Call::get(what, format!("/v2/payments/{payment}/{what}?{query}"))).await?;
+            all.extend(page.lists.into_values().flatten());
+            // Only the query of the next page is taken: the key goes to no other host.
+            match page.links["next"]["href"].as_str().and_then(|href| href.split_once('?')) {
+                Some((_, next)) => next.clone_into(&mut query),
+                None => return Ok(all),
+            }
+        }
+        Err(ProviderError::NoAnswer(format!("the payment has more than {} {what}", all.len())))
+    }
+}
+
+impl Provider for Mollie {
+    fn abilities(&self) -> Abilities {
+        let per_minute = Some(self.wire.pace.limits.per_minute());
+        Abilities { has_page: true, refunds: true, is_test: self.is_test, per_minute, ..Abilities::default() }
+    }
+
+    fn begin<'a>(&'a self, begin: &'a Begin) -> Asked<'a, Begun> {
+        Box::pin(async move {
+            if begin.token.is_some() {
+                return Err(ProviderError::UnknownCard);
+            }
+            let mut body = json!({
+                "amount": written(begin.amount),
+                "description": begin.title,
+                "redirectUrl": begin.return_url,
+                "method": self.methods,
+                "metadata": {"order": begin.order.to_string(), "payment": begin.payment.to_string()},
+            });
+            // Mollie refuses a payment whose notices it could not deliver. Without them, gateways ask.
+            if begin.notice_url.starts_with("https:") || !self.wire.base.starts_with("https:") {
+                body["webhookUrl"] = begin.notice_url.clone().into();
+            }
+            let key = Some(format!("{}-{}", begin.payment, begin.begun_at.0));
+            let made: Resource =
+                self.wire.ask(Call::post("begin", "/v2/payments".to_owned(), key, body.to_string())).await?;
+            wire::away(made.id, made.links["checkout"]["href"].as_str().map(str::to_owned))
+        })
+    }
+
+    fn status<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Status> {
+        Box::pin(async move {
+            if payment.reference.is_empty() {
+                return Ok(Status::Unknown);
+            }
+            let found: Resource =
+                self.wire.ask(Call::get("status", format!("/v2/payments/{}", payment.reference))).await?;
+            Ok(match &*found.status {
+                "open" => Status::Open,
+                "paid" => Status::Paid { amount: found.money()?, charge: String::new() },
+                "failed" => Status::Failed,
+                "expired" | "canceled" => Status::Expired,
+                _ => Status::Pending,
+            })
+        })
+    }
+
+    /// Most of Mollie's methods cannot be cancelled. Their payments expire there by themselves.
+    fn cancel<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Cancel> {
+        Box::pin(async move {
+            let call = Call {
+                method: http::Method::DELETE,
+                ..Call::get("cancel", format!("/v2/payments/{}", payment.reference))
+            };
+            match self.wire.ask::<Resource>(call).await {
+                Ok(found) if found.status == "canceled" => Ok(Cancel::Canceled),
+                Ok(_) | Err(ProviderError::Refused(_)) => Ok(Cancel::TooLate),
+                Err(error) => Err(error),
+            }
+        })
+    }
+
+    fn refund<'a>(&'a self, repay: &'a Repay) -> Asked<'a, Return> {
+        Box::pin(async move {
+            if repay.of.reference.is_empty() {
+                return Err(ProviderError::ByHand);
+            }
+            let (id, order) = (repay.id.to_string(), repay.of.order.to_string());
+            let body = json!({"amount": written(repay.amount), "description": order, "metadata": {"order": order, "refund": id}});
+            let path = format!("/v2/payments/{}/refunds", repay.of.reference);
+            self.wire.ask::<Resource>(Call::post("refund", path, Some(id), body.to_string())).await?.refund()
+        })
+    }
+
+    fn returns<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Vec<Return>> {
+        Box::pin(async move {
+            if payment.reference.is_empty() {
+                return Ok(Vec::new());
+            }
+            let reference = &payment.reference;
+            let (refunds, chargebacks) =
+                futures::try_join!(self.list("refunds", reference), self.list("chargebacks", reference))?;
+            refunds.into_iter().map(Resource::refund).chain(chargebacks.into_iter().map(Resource::chargeback)).collect()
+        })
+    }
+
+    fn notice(&self, _: &[(&str, &str)], body: &[u8], _: Timestamp) -> Result<Option<Notice>, BadNotice> {
+        let id = form_urlencoded::parse(body).find(|(name, _)| name == "id").map(|(_, id)| id.into_owned());
+        let reference = id.filter(|id| wire::is_reference(id)).ok_or(BadNotice::Malformed)?;
+        Ok(Some(Notice { reference, of_returns: true }))
+    }
+}

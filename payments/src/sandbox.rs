@@ -1,0 +1,261 @@
+//! A provider that moves no money. It has a page like the real ones, and misbehaves on request.
+//!
+//! Its state stands on a [`Shelf`] that all gateways share: one memo for each payment and refund. What changes with time
+//! follows from the time in the memo, so no task has to survive.
+
+use crate::direct::{self, Direct};
+use crate::{
+    Abilities, Asked, BadNotice, Begin, Begun, Cancel, Cause, Notice, Payment, Provider, ProviderError, Repay, Return,
+    ReturnState, Status,
+};
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+use std::time::Duration;
+use vestibule_engine::{Dealings, Money, OrderId, PaymentId, Timestamp, Transaction, TransactionKind};
+
+/// The name of its account.
+pub const NAME: &str = "sandbox";
+/// Where the gateway has its pages.
+pub const PAGES: &str = "/sandbox/";
+
+/// How long the bank takes for a payment that is paid later.
+const LATER: Duration = Duration::from_secs(20);
+/// How late a late notice is.
+const LATE: Duration = Duration::from_secs(8);
+/// How long a refund hangs.
+const HANGS_FOR: Duration = Duration::from_secs(120);
+/// After how long a refund bounces.
+const BOUNCES_AFTER: Duration = Duration::from_secs(20);
+
+/// What the sandbox needs from the gateway.
+pub trait Shelf: Send + Sync + 'static {
+    /// The time of day.
+    fn now(&self) -> Timestamp;
+
+    /// The transactions of an order as of now, with their memos.
+    fn read(&self, order: OrderId) -> Asked<'_, Dealings>;
+
+    /// Writes the first memo of a transaction. Gives the one that it has then, which may be somebody else's.
+    fn write(&self, order: OrderId, id: PaymentId, memo: String) -> Asked<'_, String>;
+
+    /// Delivers a notice after a while. It may get lost.
+    fn notify(&self, notice: Notice, after: Duration);
+}
+
+/// What the buyer does on the page.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Deed {
+    /// Pays.
+    Pay,
+    /// Is declined.
+    Decline,
+    /// Pays, and the bank answers 20 seconds later.
+    Later,
+    /// Gives the payment up.
+    Cancel,
+}
+
+/// How the notices of a payment come.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Notices {
+    /// One, at once.
+    #[default]
+    AtOnce,
+    /// One, 8 seconds late.
+    Late,
+    /// Two at once.
+    Twice,
+    /// One about its refunds first, and that of the payment 8 seconds later.
+    OutOfOrder,
+    /// None.
+    Never,
+}
+
+/// What becomes of the first refund of a payment.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Refunds {
+    /// It is done at once.
+    #[default]
+    Arrive,
+    /// It is pending for two minutes.
+    Hang,
+    /// It fails.
+    Fail,
+    /// It is done, and comes back 20 seconds later.
+    Bounce,
+}
+
+/// What was chosen on the page of a payment.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Choice {
+    /// What the buyer does.
+    pub deed: Deed,
+    /// How notices come.
+    pub notices: Notices,
+    /// What becomes of a refund.
+    pub refunds: Refunds,
+}
+
+/// The memo of a payment or a refund.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+struct Memo<T> {
+    what: T,
+    at: u64,
+}
+
+impl<T: Serialize + serde::de::DeserializeOwned> Memo<T> {
+    fn of(memo: &str) -> Option<Self> {
+        serde_json::from_str(memo).ok()
+    }
+
+    fn is_older(&self, span: Duration, now: Timestamp) -> bool {
+        u128::from(now.0.saturating_sub(self.at)) >= span.as_millis()
+    }
+}
+
+/// The sandbox.
+pub struct Sandbox {
+    shelf: Arc<dyn Shelf>,
+    cards: Direct,
+}
+
+fn reference_of(order: OrderId, id: PaymentId) -> String {
+    format!("{order}-{id}")
+}
+
+/// The order and the payment that a reference stands for.
+pub fn named_by(reference: &str) -> Option<(OrderId, PaymentId)> {
+    let (order, payment) = reference.split_once('-')?;
+    Some((order.parse().ok()?, payment.parse().ok()?))
+}
+
+impl Sandbox {
+    /// A sandbox that keeps its state there.
+    pub fn new(shelf: Arc<dyn Shelf>) -> Self {
+        Self { shelf, cards: Direct(Arc::new(direct::Sandbox)) }
+    }
+
+    /// A payment of the sandbox's page: its amount, and how it stands.
+    pub async fn find(&self, order: OrderId, id: PaymentId) -> Result<Option<(Money, Status)>, ProviderError> {
+        let dealings = self.shelf.read(order).await?;
+        let is_ours =
+            |it: &&Transaction| it.kind == TransactionKind::Payment && it.reference == reference_of(order, id);
+        Ok(dealings.get(id).filter(is_ours).map(|it| (it.amount, self.status_of(&it.memo, it.amount))))
+    }
+
+    /// Does what was chosen on the page, unless the payment is decided. Gives how it stands; `None` if there is none.
+    pub async fn choose(&self, order: OrderId, id: PaymentId, choice: Choice) -> Result<Option<Status>, ProviderError> {
+        let Some((amount, before)) = self.find(order, id).await? else { return Ok(None) };
+        if before != Status::Open {
+            return Ok(Some(before));
+        }
+        let memo = self.write(order, id, choice).await?;
+        let wait = if choice.deed == Deed::Later { LATER } else { Duration::ZERO };
+        self.notify(reference_of(order, id), false, choice.notices, wait);
+        Ok(Some(self.status_of(&memo, amount)))
+    }
+
+    async fn write<T: Serialize>(&self, order: OrderId, id: PaymentId, what: T) -> Result<String, ProviderError> {
+        let memo = serde_json::to_string(&Memo { what, at: self.shelf.now().0 });
+        self.shelf.write(order, id, memo.map_err(|error| ProviderError::NoAnswer(error.to_string()))?).await
+    }
+
+    fn notify(&self, reference: String, of_returns: bool, how: Notices, wait: Duration) {
+        let plan: &[(bool, Duration)] = match how {
+            Notices::AtOnce => &[(of_returns, Duration::ZERO)],
+            Notices::Late => &[(of_returns, LATE)],
+            Notices::Twice => &[(of_returns, Duration::ZERO); 2],
+            Notices::OutOfOrder => &[(!of_returns, Duration::ZERO), (of_returns, LATE)],
+            Notices::Never => &[],
+        };
+        // The clock that ends the wait is not the one that times the notice.
+        let wait = if wait.is_zero() { wait } else { wait + Duration::from_secs(1) };
+        for &(of_returns, late) in plan {
+            self.shelf.notify(Notice { reference: reference.clone(), of_returns }, wait + late);
+        }
+    }
+
+    fn status_of(&self, memo: &str, amount: Money) -> Status {
+        let Some(memo) = Memo::<Choice>::of(memo) else { return Status::Open };
+        match memo.what.deed {
+            Deed::Later if !memo.is_older(LATER, self.shelf.now()) => Status::Pending,
+            Deed::Pay | Deed::Later => Status::Paid { amount, charge: String::new() },
+            Deed::Decline => Status::Failed,
+            Deed::Cancel => Status::Expired,
+        }
+    }
+
+    fn return_of(&self, order: OrderId, (id, amount): (PaymentId, Money), memo: &str) -> Option<Return> {
+        let (memo, now) = (Memo::<Refunds>::of(memo)?, self.shelf.now());
+        let state = match memo.what {
+            Refunds::Hang if !memo.is_older(HANGS_FOR, now) => ReturnState::Pending,
+            Refunds::Bounce if memo.is_older(BOUNCES_AFTER, now) => ReturnState::Failed,
+            Refunds::Fail => ReturnState::Failed,
+            Refunds::Arrive | Refunds::Hang | Refunds::Bounce => ReturnState::Done,
+        };
+        Some(Return { reference: reference_of(order, id), cause: Cause::Refund(id), amount, state })
+    }
+}
+
+impl Provider for Sandbox {
+    fn abilities(&self) -> Abilities {
+        Abilities { has_page: true, ..self.cards.abilities() }
+    }
+
+    fn begin<'a>(&'a self, begin: &'a Begin) -> Asked<'a, Begun> {
+        if begin.token.is_some() {
+            return self.cards.begin(begin);
+        }
+        let reference = reference_of(begin.order, begin.payment);
+        Box::pin(async move { Ok(Begun::Away { url: format!("{PAGES}{reference}"), reference }) })
+    }
+
+    fn status<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Status> {
+        Box::pin(
+            async move { Ok(self.find(payment.order, payment.id).await?.map_or(Status::Unknown, |found| found.1)) },
+        )
+    }
+
+    fn cancel<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Cancel> {
+        Box::pin(async move {
+            let choice = Choice { deed: Deed::Cancel, notices: Notices::Never, refunds: Refunds::Arrive };
+            let status = self.status_of(&self.write(payment.order, payment.id, choice).await?, payment.amount);
+            Ok(if status == Status::Expired { Cancel::Canceled } else { Cancel::TooLate })
+        })
+    }
+
+    fn refund<'a>(&'a self, repay: &'a Repay) -> Asked<'a, Return> {
+        let (order, payment) = (repay.of.order, &repay.of);
+        if payment.reference.is_empty() {
+            return self.cards.refund(repay);
+        }
+        Box::pin(async move {
+            let dealings = self.shelf.read(order).await?;
+            let choice = dealings.get(payment.id).and_then(|it| Memo::<Choice>::of(&it.memo)).map(|memo| memo.what);
+            let is_first = !dealings.transactions.iter().any(|it| it.of == Some(payment.id) && it.id != repay.id);
+            let fate = choice.filter(|_| is_first).map_or(Refunds::Arrive, |choice| choice.refunds);
+            let memo = self.write(order, repay.id, fate).await?;
+            if let (Some(choice), Refunds::Hang | Refunds::Bounce) = (choice, fate) {
+                let wait = if fate == Refunds::Hang { HANGS_FOR } else { BOUNCES_AFTER };
+                self.notify(payment.reference.clone(), true, choice.notices, wait);
+            }
+            self.return_of(order, (repay.id, repay.amount), &memo).ok_or(ProviderError::ByHand)
+        })
+    }
+
+    fn returns<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Vec<Return>> {
+        Box::pin(async move {
+            let all = self.shelf.read(payment.order).await?.transactions;
+            let refunds = all.iter().filter(|it| it.of == Some(payment.id));
+            Ok(refunds.filter_map(|it| self.return_of(payment.order, (it.id, it.amount), &it.memo)).collect())
+        })
+    }
+
+    /// Its notices come through the shelf.
+    fn notice(&self, _: &[(&str, &str)], _: &[u8], _: Timestamp) -> Result<Option<Notice>, BadNotice> {
+        Err(BadNotice::Malformed)
+    }
+}

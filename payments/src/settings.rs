@@ -1,0 +1,203 @@
+//! The file with the accounts of a deployment. Its secrets stay in the gateway: no error, log or command has them.
+//!
+//! ```toml
+//! gateways = 2
+//!
+//! [accounts.stripe]
+//! provider = "stripe"
+//! key = "sk_live_…"
+//! webhook_secrets = ["whsec_…"]
+//! ```
+
+use crate::mollie::{self, Mollie};
+use crate::pace::Limits;
+use crate::stripe::{self, Stripe};
+use crate::{Accounts, Provider, Transport};
+use serde::Deserialize;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use vestibule_engine::{BY_TRANSFER, OrganisationId, WAY_LEN_MAX};
+use vestibule_outbound::Address;
+
+/// Ways that are no account's.
+const RESERVED: [&str; 5] = [BY_TRANSFER, "cash", "card", "free", crate::sandbox::NAME];
+/// Mollie's methods that settle while the buyer is there. It shows those that the account has switched on.
+const MOLLIE_METHODS: [&str; 6] = ["creditcard", "applepay", "ideal", "bancontact", "eps", "paypal"];
+
+/// Why a settings file cannot be used.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("{0}")]
+pub struct BadSettings(String);
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct File {
+    gateways: Option<u32>,
+    #[serde(default)]
+    accounts: BTreeMap<String, Entry>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Entry {
+    provider: String,
+    key: String,
+    version: Option<String>,
+    webhook_secrets: Option<Vec<String>>,
+    methods: Option<Vec<String>>,
+    organisations: Option<Vec<String>>,
+    calls_per_second: Option<u32>,
+    url: Option<String>,
+}
+
+/// The accounts that a settings file names. Their calls go through `transport`.
+pub fn read(text: &str, transport: &Arc<dyn Transport>) -> Result<Accounts, BadSettings> {
+    let file: File = toml::from_str(text).map_err(|error| unreadable(text, &error))?;
+    let gateways = file.gateways.unwrap_or(1);
+    if !(1..=1_000).contains(&gateways) {
+        return Err(BadSettings(format!("gateways: {gateways} is not between 1 and 1000")));
+    }
+    if file.accounts.is_empty() {
+        return Err(BadSettings("it has no account: begin one with a line such as [accounts.stripe]".to_owned()));
+    }
+    let (mut accounts, mut served) = (Accounts::default(), BTreeSet::new());
+    for (name, entry) in file.accounts {
+        let wrong = |reason: String| BadSettings(format!("accounts.{name}: {reason}"));
+        check_name(&name).map_err(wrong)?;
+        let houses = entry.organisations.as_deref().map(houses).transpose().map_err(wrong)?;
+        let named: Vec<Option<OrganisationId>> =
+            houses.as_ref().map_or(vec![None], |all| all.iter().copied().map(Some).collect());
+        if let Some(twice) = named.into_iter().find(|house| !served.insert(*house)) {
+            let who = twice.map_or("all other organisations".to_owned(), |house| house.to_string());
+            return Err(wrong(format!("another account takes the money of {who}: see `organisations`")));
+        }
+        accounts.add(&name, entry.provider(gateways, Arc::clone(transport)).map_err(wrong)?, houses.as_deref());
+    }
+    Ok(accounts)
+}
+
+/// The parser's own text quotes the line, and its message may quote a value. Either may be a secret.
+fn unreadable(text: &str, error: &toml::de::Error) -> BadSettings {
+    let line = text.as_bytes()[..error.span().map_or(0, |span| span.start).min(text.len())]
+        .split(|&byte| byte == b'\n')
+        .count();
+    let message = error.message();
+    let reason = match message.rsplit_once(", expected ") {
+        Some((start, wanted)) if start.starts_with("unknown field") => {
+            format!("there is no such setting; there are {wanted}")
+        }
+        Some((start, wanted)) if start.starts_with("invalid") => format!("the value has to be {wanted}"),
+        _ => message.to_owned(),
+    };
+    BadSettings(format!("line {line}: {reason}"))
+}
+
+fn check_name(name: &str) -> Result<(), String> {
+    let is_plain = name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'));
+    if !is_plain || !(1..=WAY_LEN_MAX).contains(&name.len()) {
+        return Err(format!("a name has 1 to {WAY_LEN_MAX} small letters, digits and dashes"));
+    }
+    if RESERVED.contains(&name) { Err("this name is reserved: choose another".to_owned()) } else { Ok(()) }
+}
+
+fn houses(ids: &[String]) -> Result<Vec<OrganisationId>, String> {
+    let read = |id: &String| id.parse().map_err(|_| "organisations: each is an id that begins with org_".to_owned());
+    ids.iter().map(read).collect()
+}
+
+impl Entry {
+    fn provider(self, gateways: u32, transport: Arc<dyn Transport>) -> Result<Arc<dyn Provider>, String> {
+        let Self { provider, key, version, webhook_secrets, methods, calls_per_second, url, .. } = self;
+        if calls_per_second.is_some_and(|calls| !(1..=100_000).contains(&calls)) {
+            return Err("calls_per_second is not between 1 and 100000".to_owned());
+        }
+        let limits = |usual: u32| {
+            let in_all = calls_per_second.unwrap_or(usual);
+            Limits { in_all, each_endpoint: (in_all / 4).max(25).min(in_all), gateways }
+        };
+        let base = |usual: &str| {
+            let url = url.as_deref().unwrap_or(usual).trim_end_matches('/');
+            Address::of_operator(url).map(|_| url.to_owned()).map_err(|error| format!("url: {error}"))
+        };
+        let begins = |text: &str, starts: &[&str]| starts.iter().any(|start| text.starts_with(start));
+        let unfit = |_| "key or version has a character that no header can carry".to_owned();
+        match &*provider {
+            "stripe" if methods.is_some() => Err("methods is a setting of Mollie".to_owned()),
+            "stripe" if !begins(&key, &["sk_", "rk_"]) => {
+                Err("key: Stripe's secret keys begin with sk_ or rk_".to_owned())
+            }
+            "stripe" => {
+                let secrets =
+                    webhook_secrets.filter(|all| !all.is_empty() && all.iter().all(|it| begins(it, &["whsec_"])));
+                let secrets =
+                    secrets.ok_or("webhook_secrets: a list of at least one secret that begins with whsec_")?;
+                let limits = limits(if stripe::is_test_key(&key) { 25 } else { 100 });
+                let version = version.as_deref().unwrap_or(stripe::VERSION);
+                Ok(Arc::new(
+                    Stripe::new(transport, &base(stripe::URL)?, (&key, version), secrets, limits).map_err(unfit)?,
+                ))
+            }
+            "mollie" if version.is_some() || webhook_secrets.is_some() => {
+                Err("version and webhook_secrets are settings of Stripe".to_owned())
+            }
+            "mollie" if !begins(&key, &["live_", "test_"]) => {
+                Err("key: Mollie's keys begin with live_ or test_".to_owned())
+            }
+            "mollie" => {
+                let methods =
+                    methods.filter(|all| !all.is_empty()).unwrap_or_else(|| MOLLIE_METHODS.map(String::from).into());
+                Ok(Arc::new(Mollie::new(transport, &base(mollie::URL)?, &key, methods, limits(100)).map_err(unfit)?))
+            }
+            _ => Err("provider is neither \"stripe\" nor \"mollie\"".to_owned()),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use vestibule_outbound::Outbound;
+
+    const STRIPE: &str =
+        "[accounts.stripe]\nprovider = 'stripe'\nkey = 'sk_live_SECRET'\nwebhook_secrets = ['whsec_SECRET']\n";
+
+    fn accounts(text: &str) -> Result<Accounts, BadSettings> {
+        read(text, &(Arc::new(Outbound::new()) as Arc<dyn Transport>))
+    }
+
+    #[test]
+    fn a_house_has_its_own_account_or_that_of_all() {
+        let mollie = |name: &str, houses: &str| {
+            format!("[accounts.{name}]\nprovider = 'mollie'\nkey = 'test_SECRET'\norganisations = [{houses}]\n")
+        };
+        let text =
+            format!("\u{feff}{STRIPE}{}{}", mollie("opera", &format!("'{}'", OrganisationId(7))), mollie("old", ""));
+        let accounts = accounts(&text).unwrap();
+        let of = |house| accounts.of_house(OrganisationId(house)).unwrap();
+        assert_eq!([&*of(7).name, &*of(8).name], ["opera", "stripe"]);
+        assert_eq!((of(8).provider.abilities().per_minute, of(7).provider.abilities().is_test), (Some(675), true));
+        assert!(accounts.named("old").is_some());
+    }
+
+    #[test]
+    fn a_mistake_is_named_and_no_secret_with_it() {
+        let cases = [
+            (String::new(), "no account"),
+            (STRIPE.replace("['whsec_SECRET']", "'whsec_SECRET'"), "line 4: the value has to be a sequence"),
+            (STRIPE.replace("'sk_live_SECRET'", "sk_live_SECRET"), "line 3: "),
+            (STRIPE.replace("'sk_live_SECRET'", "'sk_live_SECRET"), "line 3: "),
+            (format!("{STRIPE}sk_live_SECRET = 1"), "line 5: there is no such setting"),
+            (STRIPE.replace("sk_", "pk_"), "begin with sk_"),
+            (STRIPE.replace("whsec_", ""), "webhook_secrets"),
+            (STRIPE.replace(".stripe", ".transfer"), "reserved"),
+            (format!("{STRIPE}url = 'http://stripe.example'"), "https"),
+            (format!("{STRIPE}organisations = ['Opera']"), "org_"),
+            (format!("{STRIPE}{}", STRIPE.replace(".stripe", ".two")), "another account"),
+            (format!("gateways = 0\n{STRIPE}"), "gateways"),
+        ];
+        for (text, wanted) in cases {
+            let error = accounts(&text).err().unwrap().to_string();
+            assert!(error.contains(wanted) && !error.contains("SECRET"), "{error}");
+        }
+    }
+}

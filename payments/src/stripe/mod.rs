@@ -1,0 +1,242 @@
+//! Stripe, by Checkout Sessions on its own page.
+//!
+//! The reference of a payment is the id of its session, and its charge the id of the payment intent, which refunds and
+//! disputes name.
+
+mod amounts;
+mod notices;
+
+use crate::pace::{Limits, Pace};
+use crate::wire::{self, Call, Transport, Wire};
+use crate::{
+    Abilities, Asked, BadNotice, Begin, Begun, Cancel, Cause, Notice, Payment, Provider, ProviderError, Repay, Return,
+    ReturnState, Status,
+};
+use serde::Deserialize;
+use std::sync::Arc;
+use vestibule_engine::Timestamp;
+
+/// The version of Stripe's API that this code was written for.
+pub const VERSION: &str = "2026-06-24.dahlia";
+/// Where Stripe is.
+pub(crate) const URL: &str = "https://api.stripe.com";
+
+/// How long a session lives if nobody ends it, in seconds. Stripe wants at least half an hour from the moment of the call,
+/// which may be a repeated one.
+const SESSION_SECS: u64 = 60 * 60;
+/// The length of the pages of a list: an answer has at most 64 KiB, and a dispute comes with its evidence.
+const PAGE_LEN: u32 = 10;
+const PAGES_MAX: usize = 20;
+
+/// One account at Stripe.
+pub(crate) struct Stripe {
+    wire: Wire,
+    secrets: Vec<String>,
+    is_test: bool,
+}
+
+#[derive(Deserialize)]
+struct Session {
+    id: String,
+    url: Option<String>,
+    status: String,
+    payment_status: String,
+    amount_total: i64,
+    currency: String,
+    /// Its id, or all of it where that was asked for.
+    payment_intent: Option<serde_json::Value>,
+}
+
+/// A refund or a dispute.
+#[derive(Deserialize)]
+struct Back {
+    id: String,
+    amount: i64,
+    currency: String,
+    status: String,
+    #[serde(default)]
+    metadata: serde_json::Value,
+}
+
+#[derive(Deserialize)]
+struct List {
+    data: Vec<Back>,
+    has_more: bool,
+}
+
+fn form(fields: &[(&str, &str)]) -> String {
+    form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish()
+}
+
+/// Whether a key is one of Stripe's test mode, which has a quarter of the limit.
+pub(crate) fn is_test_key(key: &str) -> bool {
+    key.contains("_test_")
+}
+
+impl Stripe {
+    pub(crate) fn new(
+        transport: Arc<dyn Transport>,
+        base: &str,
+        (key, version): (&str, &str),
+        secrets: Vec<String>,
+        limits: Limits,
+    ) -> Result<Self, http::Error> {
+        let others = [("stripe-version", version), ("content-type", "application/x-www-form-urlencoded")];
+        let (headers, base, pace) = (wire::headers(key, &others)?, base.to_owned(), Pace::new(limits));
+        let wire = Wire { transport, base, headers, pace, reason: |body| body["error"]["message"].as_str() };
+        Ok(Self { wire, secrets, is_test: is_test_key(key) })
+    }
+
+    async fn list(&self, what: &'static str, charge: &str) -> Result<Vec<Back>, ProviderError> {
+        let mut all: Vec<Back> = Vec::new();
+        for _ in 0..PAGES_MAX {
+            let after =
+                all.last().map(|last| format!("&{}", form(&[("starting_after", &last.id)]))).unwrap_or_default();
+            let path = format!("/v1/{what}?{}&limit={PAGE_LEN}{after}", form(&[("payment_intent", charge)]));
+            let page: List = self.wire.ask(Call::get(what, path)).await?;
+            all.extend(page.data);
+            if !page.has_more {
+                return Ok(all);
+            }
+        }
+        Err(ProviderError::NoAnswer(format!("the payment has more than {} {what}", all.len())))
+    }
+}
+
+impl Session {
+    fn status(&self) -> Result<Status, ProviderError> {
+        let intent = self.payment_intent.as_ref().unwrap_or(&serde_json::Value::Null);
+        Ok(match (&*self.status, &*self.payment_status) {
+            (_, "paid") => {
+                let charge = intent.as_str().or(intent["id"].as_str()).unwrap_or_default().to_owned();
+                Status::Paid { amount: amounts::read(self.amount_total, &self.currency)?, charge }
+            }
+            ("open", _) => Status::Open,
+            ("expired", _) => Status::Expired,
+            // A session stays complete and unpaid when a bank declines later. Only its intent tells.
+            _ if matches!(intent["status"].as_str(), Some("requires_payment_method" | "canceled")) => Status::Failed,
+            _ => Status::Pending,
+        })
+    }
+}
+
+impl Back {
+    fn refund(self) -> Result<Return, ProviderError> {
+        let ours = self.metadata["refund"].as_str().and_then(|id| id.parse().ok());
+        let state = match &*self.status {
+            "succeeded" => ReturnState::Done,
+            "failed" | "canceled" => ReturnState::Failed,
+            _ => ReturnState::Pending,
+        };
+        let amount = amounts::read(self.amount, &self.currency)?;
+        Ok(Return { reference: self.id, cause: ours.map_or(Cause::Outside, Cause::Refund), amount, state })
+    }
+
+    /// `None` for an inquiry, in which no money has moved.
+    fn dispute(self) -> Result<Option<Return>, ProviderError> {
+        let state = match &*self.status {
+            "needs_response" | "under_review" => ReturnState::Pending,
+            "lost" => ReturnState::Done,
+            "won" => ReturnState::Failed,
+            _ => return Ok(None),
+        };
+        let amount = amounts::read(self.amount, &self.currency)?;
+        Ok(Some(Return { reference: self.id, cause: Cause::Dispute, amount, state }))
+    }
+}
+
+impl Provider for Stripe {
+    fn abilities(&self) -> Abilities {
+        let per_minute = Some(self.wire.pace.limits.per_minute());
+        Abilities { has_page: true, refunds: true, is_test: self.is_test, per_minute, ..Abilities::default() }
+    }
+
+    fn begin<'a>(&'a self, begin: &'a Begin) -> Asked<'a, Begun> {
+        Box::pin(async move {
+            if begin.token.is_some() {
+                return Err(ProviderError::UnknownCard);
+            }
+            let (order, payment) = (begin.order.to_string(), begin.payment.to_string());
+            let body = form(&[
+                ("mode", "payment"),
+                ("success_url", &begin.return_url),
+                ("cancel_url", &begin.return_url),
+                ("line_items[0][quantity]", "1"),
+                ("line_items[0][price_data][currency]", &begin.amount.currency.to_string().to_lowercase()),
+                ("line_items[0][price_data][unit_amount]", &amounts::charged(begin.amount)?.to_string()),
+                ("line_items[0][price_data][product_data][name]", &begin.title),
+                ("client_reference_id", &order),
+                ("customer_email", &begin.email),
+                ("expires_at", &(begin.begun_at.0 / 1_000 + SESSION_SECS).to_string()),
+                // Other methods may take two weeks, and seats wait for minutes.
+                ("payment_method_types[0]", "card"),
+                // Payout lists show the description.
+                ("payment_intent_data[description]", &format!("{order} {payment}")),
+                ("payment_intent_data[metadata][order]", &order),
+                ("payment_intent_data[metadata][payment]", &payment),
+                ("adaptive_pricing[enabled]", "false"),
+            ]);
+            let key = Some(format!("{payment}-{}", begin.begun_at.0));
+            let session: Session =
+                self.wire.ask(Call::post("begin", "/v1/checkout/sessions".to_owned(), key, body)).await?;
+            wire::away(session.id, session.url)
+        })
+    }
+
+    fn status<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Status> {
+        Box::pin(async move {
+            if payment.reference.is_empty() {
+                return Ok(Status::Unknown);
+            }
+            let path =
+                format!("/v1/checkout/sessions/{}?{}", payment.reference, form(&[("expand[]", "payment_intent")]));
+            self.wire.ask::<Session>(Call::get("status", path)).await?.status()
+        })
+    }
+
+    fn cancel<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Cancel> {
+        Box::pin(async move {
+            // Without a key: it can happen only once, and an error under a key would be replayed.
+            let path = format!("/v1/checkout/sessions/{}/expire", payment.reference);
+            match self.wire.ask::<Session>(Call::post("cancel", path, None, String::new())).await {
+                Ok(session) if session.status == "expired" => Ok(Cancel::Canceled),
+                Ok(_) | Err(ProviderError::Refused(_)) => Ok(Cancel::TooLate),
+                Err(error) => Err(error),
+            }
+        })
+    }
+
+    fn refund<'a>(&'a self, repay: &'a Repay) -> Asked<'a, Return> {
+        Box::pin(async move {
+            if repay.of.charge.is_empty() {
+                return Err(ProviderError::ByHand);
+            }
+            let id = repay.id.to_string();
+            let body = form(&[
+                ("payment_intent", &repay.of.charge),
+                ("amount", &amounts::written(repay.amount).map_err(|_| ProviderError::ByHand)?.to_string()),
+                ("metadata[order]", &repay.of.order.to_string()),
+                ("metadata[refund]", &id),
+            ]);
+            self.wire.ask::<Back>(Call::post("refund", "/v1/refunds".to_owned(), Some(id), body)).await?.refund()
+        })
+    }
+
+    fn returns<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Vec<Return>> {
+        Box::pin(async move {
+            if payment.charge.is_empty() {
+                return Ok(Vec::new());
+            }
+            let (refunds, disputes) =
+                futures::try_join!(self.list("refunds", &payment.charge), self.list("disputes", &payment.charge))?;
+            let disputes = disputes.into_iter().filter_map(|dispute| dispute.dispute().transpose());
+            refunds.into_iter().map(Back::refund).chain(disputes).collect()
+        })
+    }
+
+    fn notice(&self, headers: &[(&str, &str)], body: &[u8], now: Timestamp) -> Result<Option<Notice>, BadNotice> {
+        let signature = headers.iter().find(|(name, _)| *name == "stripe-signature").ok_or(BadNotice::Forged)?.1;
+        notices::check(signature, body, &self.secrets, now)?;
+        notices::read(body)
+    }
+}
