@@ -41,6 +41,7 @@ codes! {
     400 InvalidIdempotencyKey "invalid_idempotency_key"
         "The `Idempotency-Key` is not 1 to 255 printable ASCII characters, or is there twice.";
     400 UnauthorizedClient "unauthorized_client" "No program is registered that could have people sign in.";
+    400 InvalidNotice "invalid_notice" "It is not signed by the provider of this account, is too old, or cannot be read.";
     400 Refused "refused" "It is refused for a reason that has no code. The status tells more.";
     401 InvalidClient "invalid_client" "No program is registered that could have people sign in.";
     401 TokenRequired "token_required" "This call needs a token.";
@@ -132,6 +133,8 @@ codes! {
     422 DraftIncomplete "draft_incomplete" "Something has to be said before it can be published. `field` names it.";
     422 UnknownTimeZone "unknown_time_zone" "There is no such time zone.";
     422 UnknownCard "unknown_card" "The payment provider does not know the card.";
+    422 PaymentRefused "payment_refused" "The payment provider does not take this payment, such as so small an amount.";
+    422 UnreadableFile "unreadable_file" "The file is no statement or payout list. `detail` says why. Nothing was booked.";
     422 InvalidPlan "invalid_plan" "The plan has mistakes. `problems` lists them.";
     422 WrongBeacon "wrong_beacon" "This is not what the source published for the round.";
     422 NothingChosen "nothing_chosen" "Of a form: no seat or order was chosen.";
@@ -145,6 +148,7 @@ codes! {
     503 NoLeader "no_leader" "The group has no leader just now. Nothing was done.";
     503 Overloaded "overloaded" "Too much is asked at once. Nothing was done.";
     503 OutcomeUnknown "outcome_unknown" "It may still happen. Repeat it with the same key to find out.";
+    503 ProviderUnavailable "provider_unavailable" "The payment provider cannot be reached just now. Nothing was charged.";
     503 DiskFull "disk_full" "A disk of the cluster is full.";
     503 ShortOfMemory "short_of_memory"
         "The nodes have too little memory for new venues, drafts and shows. Nothing was done, and what is on sale sells on.";

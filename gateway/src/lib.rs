@@ -10,8 +10,8 @@
 //!                   └▶ live ───┴─────┴───▶ mirror ◀─────── any replica  cached reads, and changes as they happen
 //! ```
 //!
-//! [`Gateway`], [`GatewayConfig`] and [`serve`] are all that the outside uses; [`PaymentProvider`] is the interface for a
-//! payment provider. The JSON itself stands in `vestibule-api`, and `vestibule-web` renders the pages.
+//! [`Gateway`], [`GatewayConfig`] and [`serve`] are all that the outside uses. The JSON itself stands in `vestibule-api`,
+//! `vestibule-web` renders the pages, and `vestibule-payments` has those who take money.
 //!
 //! The modules, from the ground up. Each uses only those before it, and none before `http` knows HTTP; a test checks both.
 //!
@@ -30,13 +30,12 @@ mod live;
 mod mirror;
 mod pages;
 mod passes;
-mod payment;
 mod presence;
 mod routes;
 mod tokens;
 
 pub use front::{Gateway, GatewayError, OrganizerToken, rights, serve};
 pub use ground::config::{GatewayConfig, HeavyWork};
-pub use payment::{Charge, ChargeError, NoPayments, PaymentProvider, Refund, RefundError, Sandbox};
 pub use routes::openapi;
 pub use vestibule_api::rights::{Right, Who};
+pub use vestibule_payments::direct::{Charge, ChargeError, NoPayments, PaymentProvider, Refund, RefundError, Sandbox};

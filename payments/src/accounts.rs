@@ -50,6 +50,11 @@ impl Accounts {
         self.named(self.of_houses.get(&house).or(self.of_others.as_ref())?)
     }
 
+    /// The names of all accounts.
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        self.by_name.keys().map(String::as_str)
+    }
+
     /// Whether every house has an account.
     pub fn serves_all(&self) -> bool {
         self.of_others.is_some()

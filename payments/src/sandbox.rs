@@ -99,6 +99,18 @@ pub struct Choice {
     pub refunds: Refunds,
 }
 
+impl Choice {
+    /// From the names of its parts, as JSON has them. An error names the part that has no such value.
+    pub fn named(action: &str, notices: Option<&str>, refunds: Option<&str>) -> Result<Self, &'static str> {
+        fn read<T: serde::de::DeserializeOwned>(part: &'static str, name: &str) -> Result<T, &'static str> {
+            serde_json::from_value(name.into()).map_err(|_| part)
+        }
+        let notices = notices.map_or(Ok(Notices::default()), |name| read("notices", name))?;
+        let refunds = refunds.map_or(Ok(Refunds::default()), |name| read("refunds", name))?;
+        Ok(Self { deed: read("action", action)?, notices, refunds })
+    }
+}
+
 /// The memo of a payment or a refund.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 struct Memo<T> {
@@ -138,24 +150,25 @@ impl Sandbox {
         Self { shelf, cards: Direct(Arc::new(direct::Sandbox)) }
     }
 
-    /// A payment of the sandbox's page: its amount, and how it stands.
-    pub async fn find(&self, order: OrderId, id: PaymentId) -> Result<Option<(Money, Status)>, ProviderError> {
+    /// The amount of a payment on the page, and how it stands. A choice is made first, unless the payment is decided.
+    pub async fn visit(
+        &self,
+        order: OrderId,
+        id: PaymentId,
+        choice: Option<Choice>,
+    ) -> Result<Option<(Money, Status)>, ProviderError> {
         let dealings = self.shelf.read(order).await?;
         let is_ours =
             |it: &&Transaction| it.kind == TransactionKind::Payment && it.reference == reference_of(order, id);
-        Ok(dealings.get(id).filter(is_ours).map(|it| (it.amount, self.status_of(&it.memo, it.amount))))
-    }
-
-    /// Does what was chosen on the page, unless the payment is decided. Gives how it stands; `None` if there is none.
-    pub async fn choose(&self, order: OrderId, id: PaymentId, choice: Choice) -> Result<Option<Status>, ProviderError> {
-        let Some((amount, before)) = self.find(order, id).await? else { return Ok(None) };
-        if before != Status::Open {
-            return Ok(Some(before));
+        let Some(Transaction { amount, mut memo, .. }) = dealings.get(id).filter(is_ours).cloned() else {
+            return Ok(None);
+        };
+        if let Some(choice) = choice.filter(|_| memo.is_empty()) {
+            memo = self.write(order, id, choice).await?;
+            let wait = if choice.deed == Deed::Later { LATER } else { Duration::ZERO };
+            self.notify(reference_of(order, id), false, choice.notices, wait);
         }
-        let memo = self.write(order, id, choice).await?;
-        let wait = if choice.deed == Deed::Later { LATER } else { Duration::ZERO };
-        self.notify(reference_of(order, id), false, choice.notices, wait);
-        Ok(Some(self.status_of(&memo, amount)))
+        Ok(Some((amount, self.status_of(&memo, amount))))
     }
 
     async fn write<T: Serialize>(&self, order: OrderId, id: PaymentId, what: T) -> Result<String, ProviderError> {
@@ -214,9 +227,9 @@ impl Provider for Sandbox {
     }
 
     fn status<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Status> {
-        Box::pin(
-            async move { Ok(self.find(payment.order, payment.id).await?.map_or(Status::Unknown, |found| found.1)) },
-        )
+        Box::pin(async move {
+            Ok(self.visit(payment.order, payment.id, None).await?.map_or(Status::Unknown, |found| found.1))
+        })
     }
 
     fn cancel<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Cancel> {

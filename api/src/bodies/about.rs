@@ -107,6 +107,10 @@ pub struct SellerInput {
     imprint_url: Option<String>,
     privacy_url: Option<String>,
     accessibility_url: Option<String>,
+    /// The name under which the bank knows the account for transfers.
+    account_holder: Option<String>,
+    iban: Option<String>,
+    bic: Option<String>,
 }
 
 /// Those of the texts that are given.
@@ -146,6 +150,9 @@ impl SellerInput {
             ("imprintUrl", &self.imprint_url),
             ("privacyUrl", &self.privacy_url),
             ("accessibilityUrl", &self.accessibility_url),
+            ("accountHolder", &self.account_holder),
+            ("iban", &self.iban),
+            ("bic", &self.bic),
         ])
     }
 }

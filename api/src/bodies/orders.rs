@@ -124,9 +124,14 @@ pub struct PaymentInput {
 pub enum PaymentMethod {
     /// By card.
     Card {
-        /// What the payment provider calls the card. The sandbox knows `tok_ok` and `tok_declined`.
-        token: String,
+        /// Without it, the buyer pays on the provider's page. With it, that card is charged at once, where the provider
+        /// takes tokens. The sandbox knows `tok_ok` and `tok_declined`.
+        #[serde(default)]
+        #[schema(nullable = false)]
+        token: Option<String>,
     },
+    /// By bank transfer, where the sale takes that.
+    Transfer {},
 }
 
 /// The answer to `POST /orders/{id}/payments`.

@@ -8,6 +8,7 @@ use crate::bodies::drafts::DraftBody;
 use crate::bodies::draw::{DrawBody, ReceiptBody};
 use crate::bodies::holds::{ChangeInput, HoldBody, HoldInput};
 use crate::bodies::line::{AdmissionGrant, LinkBody, StatusBody, TicketBody};
+use crate::bodies::money::PaymentUnderWayBody;
 use crate::bodies::orders::{OrderBody, OrderInput, PaidBody, PaymentInput};
 use crate::bodies::passes::PassList;
 use crate::bodies::seat_map::SeatMapBody;
@@ -227,11 +228,25 @@ fn orders() -> Vec<Call> {
             ]),
         call("getOrder", "GET /orders/{order}", "Shows an order.").gives::<OrderBody>(200, "The order"),
         call("payOrder", "POST /orders/{order}/payments", "Pays an order.")
-            .about("`status` says whether the card was charged. After `failed`, try another card with a new key.")
+            .about(
+                "Without a token the answer is 202: send the buyer to `redirectUrl`, and read the order until it is completed. \
+                 Repeated with its key, this call asks the provider how the payment stands. After `failed`, try again with a \
+                 new key.",
+            )
             .needs_key()
             .takes::<PaymentInput>(json!({"method": {"type": "card", "token": "tok_ok"}}))
             .gives::<PaidBody>(200, "How the payment ended")
-            .refuses(&[Code::WrongOrderState, Code::PaymentInProgress, Code::UnknownCard, Code::NoPaymentProvider]),
+            .gives::<PaymentUnderWayBody>(202, "What the payment waits for")
+            .refuses(&[
+                Code::WrongOrderState,
+                Code::PaymentInProgress,
+                Code::UnknownCard,
+                Code::NoPaymentProvider,
+                Code::PaymentRefused,
+                Code::ProviderUnavailable,
+                Code::OutOfBounds,
+                Code::AtCapacity,
+            ]),
         call("cancelOrder", "POST /orders/{order}/cancel", "Gives up an order that is not paid.")
             .takes_key()
             .gives::<OrderBody>(200, "The order")

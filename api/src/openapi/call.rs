@@ -309,6 +309,10 @@ fn part(name: &str, path: &str) -> Part {
         OrderId::PARAM => id("The order.", "order_0008000000005", OrderId::ABSENT),
         VenueId::PARAM => id("The venue.", "venue_0000000000001", VenueId::ABSENT),
         EventId::PARAM => id("The event.", "event_0000000000002", EventId::ABSENT),
+        "provider" => id("The name of the account in the gateway's settings.", "stripe", Code::NotFound),
+        "reference" => {
+            id("The last part of the `redirectUrl`.", "order_0008000000005-pay_0000000000001", Code::NotFound)
+        }
         "channel" => {
             Part { about: "The name of the channel.", example: json!("press"), absent: None, is_number: false }
         }

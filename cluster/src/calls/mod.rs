@@ -9,6 +9,7 @@
 mod amended;
 mod directory;
 mod error;
+mod money;
 mod office;
 mod sender;
 mod shard;

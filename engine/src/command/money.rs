@@ -53,7 +53,8 @@ pub struct NoteTransaction {
     pub charge: String,
     /// Where the buyer pays.
     pub url: String,
-    /// `Open` or `Pending`; for a payment also `Ended`, once the provider says that nobody can pay it any more.
+    /// `Open`, `Pending`, or `Ended`: nobody can pay it any more. A refund ends only without a reference, if the provider
+    /// leaves it to the house.
     pub state: Option<TransactionState>,
     /// When a gateway should ask again.
     pub look_at: Option<Timestamp>,

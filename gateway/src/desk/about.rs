@@ -16,6 +16,7 @@ use vestibule_engine::{
     ChangeProfile, DescribeVenue, DirectoryCommand, EventId, GroupId, OrganisationId, PROFILE_TEXT_LEN_MAX, Picture,
     Profile, ProfileOf, PutPicture, Refusal, ShardCommand, UpdateVenue, UserId, VenueId,
 };
+use vestibule_payments::bank::payee;
 
 /// The name under which the profile of an event has its [`PictureName`].
 pub(crate) const PICTURE: &str = "picture";
@@ -31,6 +32,10 @@ pub(crate) enum Kind {
     Phone,
     /// An address on the web.
     Link,
+    /// The name of a bank account's holder.
+    Holder,
+    Iban,
+    Bic,
 }
 
 /// The texts of each kind of profile, by the names that they have in the API and in forms.
@@ -52,6 +57,10 @@ pub(crate) const OF_SELLER: &[(&str, Kind)] = &[
     ("accessibilityUrl", Kind::Link),
 ];
 
+/// The bank account of a seller, which only buyers who pay by transfer see.
+pub(crate) const OF_BANK: &[(&str, Kind)] =
+    &[("accountHolder", Kind::Holder), ("iban", Kind::Iban), ("bic", Kind::Bic)];
+
 impl Kind {
     /// The text as it is stored. An empty one removes what was there.
     pub(crate) fn checked(self, name: &str, text: &str) -> Result<String, Fault> {
@@ -66,6 +75,12 @@ impl Kind {
             Self::Line => check_line(name, text)?,
             Self::Lines => check_lines(name, text)?,
             Self::Email => return typed::address(text),
+            Self::Holder if text.chars().count() > payee::HOLDER_LEN_MAX => {
+                return refuse("it has more than 70 characters");
+            }
+            Self::Holder => check_line(name, text)?,
+            Self::Iban => return payee::iban(text).map_or_else(|| refuse("it is no IBAN, or has a wrong digit"), Ok),
+            Self::Bic => return payee::bic(text).map_or_else(|| refuse("it is no BIC"), Ok),
             Self::Phone if is_phone(text) => {}
             Self::Phone => return refuse("it is no telephone number"),
             Self::Link if is_link(text) => {}
@@ -112,7 +127,7 @@ impl Desk {
         self.change_profile(event.by, key, ProfileOf::Event(event.id), checked(OF_EVENT, texts)?).await
     }
 
-    /// Changes what buyers read of a house: how to reach it, and its terms.
+    /// Changes what buyers read of a house: how to reach it, its terms, and its bank account.
     pub(crate) async fn change_seller(
         &self,
         caller: Caller,
@@ -122,7 +137,8 @@ impl Desk {
     ) -> Result<Done<()>, Fault> {
         let organiser = caller.organiser()?;
         organiser.must_own(house)?;
-        self.change_profile(organiser.user, key, ProfileOf::Organisation(house), checked(OF_SELLER, texts)?).await
+        let texts = checked(&[OF_SELLER, OF_BANK].concat(), texts)?;
+        self.change_profile(organiser.user, key, ProfileOf::Organisation(house), texts).await
     }
 
     /// Changes a venue. It takes up to three commands, and repeating the call finishes them all.

@@ -235,7 +235,7 @@ impl Desk {
 }
 
 /// The order with this id, with or without the prefix, or with this number as its tickets have it: `1-0042`.
-fn order_named(text: &str) -> Option<OrderId> {
+pub(crate) fn order_named(text: &str) -> Option<OrderId> {
     if let Some((group, counter)) = text.split_once('-') {
         return Some(OrderId::new(GroupId(group.parse().ok()?), counter.parse::<u32>().ok()?.into()));
     }

@@ -39,7 +39,8 @@ impl Desk {
             return Ok(Done { value: self.here(order, name).await?, replayed, index });
         }
         let (id, payment, outcome) = (order.order, payment_id(order.order, "free"), PaymentOutcome::Succeeded);
-        let done = self.record_payment(&order, payment, outcome, key.step("free").request(&*self.ids, user)).await?;
+        let request = key.step("free").request(&*self.ids, user);
+        let done = self.record_payment(id, payment, (outcome, order.total), request).await?;
         let value = self.here(done.value, name).await?;
         if !done.replayed && value.order.state == OrderState::Completed {
             value.showtime.answered(Fact::Purchased(id));

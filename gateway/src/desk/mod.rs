@@ -4,15 +4,15 @@
 //! value or the [`Fault`](crate::ground::fault::Fault) that it gets. The gateway's own rules stand here once: who may do it,
 //! which group is asked, what is cached. Nothing here knows HTTP: tokens and cookies are made by the face that needs them.
 //!
-//! `state`: the desk itself, with its `standings`, `due_groups` and `operators`. `done`: the result of a change.
+//! `state`: the desk itself, with its `standings`, `due_groups`, `providers` and `operators`. `done`: the result of a change.
 //!
 //! | For | Modules |
 //! |---|---|
-//! | buyers, in the order in which they meet them | `catalogue`, `line`, `draw`, `standing`, `channels`, `accessible`, `holds`, `checkout`, `addresses`, `payments`, `orders`, `pass_keys`, `short_links` |
+//! | buyers, in the order in which they meet them | `catalogue`, `line`, `draw`, `standing`, `channels`, `accessible`, `holds`, `checkout`, `addresses`, `payments`, `redirects`, `sandbox`, `transfers`, `orders`, `pass_keys`, `short_links` |
 //! | organisers who prepare a sale | `sign_in`, `venues`, `events`, `outline`, `drafts`, `overlap`, `selling` |
-//! | organisers while it sells | `steering`, `settings`, `amend`, `about`, `kept_back`, `areas`, `seat_words`, `box_office`, `refunds`, `sales`, `last_names`, `movements`, `demand` |
+//! | organisers while it sells | `steering`, `settings`, `amend`, `about`, `kept_back`, `areas`, `seat_words`, `box_office`, `refunds`, `sales`, `last_names`, `movements`, `demand`, `statements`, `ledger` |
 //! | operators | `cluster`, `reach` |
-//! | nobody who waits | `reconciler`, `presence`, `beacons` |
+//! | nobody who waits | `notices`, `reconciler` with its `schedule`, `polling` and `paying_back`; `presence`, `beacons` |
 
 mod about;
 mod accessible;
@@ -34,19 +34,27 @@ mod events;
 mod holds;
 mod kept_back;
 mod last_names;
+mod ledger;
 mod line;
 mod movements;
+mod notices;
 mod operators;
 mod orders;
 mod outline;
 mod overlap;
 mod pass_keys;
+mod paying_back;
 mod payments;
+mod polling;
 mod presence;
+mod providers;
 mod reach;
 mod reconciler;
+mod redirects;
 mod refunds;
 mod sales;
+mod sandbox;
+mod schedule;
 mod seat_words;
 mod selling;
 mod settings;
@@ -55,14 +63,16 @@ mod sign_in;
 mod standing;
 mod standings;
 mod state;
+mod statements;
 mod steering;
+mod transfers;
 mod venues;
 
-pub(crate) use about::{Kind, OF_EVENT, OF_SELLER, OF_VENUE, PICTURE, VenueChange};
+pub(crate) use about::{Kind, OF_BANK, OF_EVENT, OF_SELLER, OF_VENUE, PICTURE, VenueChange};
 pub(crate) use amend::NewStart;
 pub(crate) use areas::AreaNow;
 pub(crate) use beacons::bring_rounds;
-pub(crate) use box_office::OrderSearch;
+pub(crate) use box_office::{OrderSearch, order_named};
 pub(crate) use channels::{Channel, MadeCode};
 pub(crate) use demand::{COMPARED_MAX, ShowDemand};
 pub(crate) use done::Done;
@@ -72,14 +82,17 @@ pub(crate) use events::EventChange;
 pub(crate) use holds::{Found, HeldHere, Reason, SeatRequest, Shopper, Wishes, best_of, seat_ids};
 pub(crate) use kept_back::BlocksChanged;
 pub(crate) use last_names::last_name;
+pub(crate) use ledger::{Ledger, Payout, Span, kind_of, reference_of, way_of};
 pub(crate) use line::Queued;
 pub(crate) use movements::{Movements, Sums};
 pub(crate) use operators::ClusterOverview;
 pub(crate) use orders::OrderHere;
 pub(crate) use outline::{Gap, Outline, good_sale};
 pub(crate) use overlap::Named;
+pub(crate) use paying_back::Repayment;
 pub(crate) use payments::Paid;
 pub(crate) use reach::watch_clock;
+pub(crate) use redirects::{NOTICES, Sent, Stage, return_path};
 pub(crate) use refunds::{Part, RefundPreview, left as left_of};
 pub(crate) use sales::{Guests, quantity, wheelchair_spaces};
 pub(crate) use seat_words::{read as read_seats, write as write_seats, write_places};
@@ -88,5 +101,7 @@ pub(crate) use settings::{SaleChange, Settings};
 pub(crate) use sign_in::SignedIn;
 pub(crate) use standings::Standing;
 pub(crate) use state::Desk;
+pub(crate) use statements::{Booking, Loaded};
 pub(crate) use steering::Steering;
+pub(crate) use transfers::{Instructions, Moved, OrderMoney};
 pub(crate) use venues::{NewVenue, VenueFile, text_of, understand};

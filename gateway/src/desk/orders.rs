@@ -53,7 +53,7 @@ impl Desk {
 
     /// Cancels an order that is not paid.
     pub(crate) async fn cancel_order(
-        &self,
+        self: &Arc<Self>,
         caller: Caller,
         id: OrderId,
         key: &IdempotencyKey,
@@ -66,8 +66,24 @@ impl Desk {
         let value = self.here(order, name).await?;
         if !replayed {
             value.showtime.answered(Fact::Canceled(id));
+            self.end_payment_soon(&value);
         }
         Ok(Done { value, replayed, index })
+    }
+
+    /// Cancels an unpaid order of the caller's house, such as one whose transfer will never come.
+    pub(crate) async fn withdraw_order(
+        self: &Arc<Self>,
+        caller: Caller,
+        id: OrderId,
+        key: &IdempotencyKey,
+    ) -> Result<Done<()>, Fault> {
+        let (here, _) = self.see_bought(caller, id).await?;
+        let command = ShardCommand::CancelOrder(CancelOrder { order: id, user: here.order.user });
+        let applied = self.cluster.shard(id.group(), key.request(&*self.ids, caller.user), command).await?;
+        let done = applied.done(None, |_| Ok(()))?;
+        self.end_payment_soon(&here);
+        Ok(done)
     }
 
     /// The showtime of an order; `None` if there is no such order.

@@ -1,36 +1,27 @@
-//! Payments: each is begun in the engine, made by the provider, and recorded.
+//! Payments: each is opened in the engine, made by the provider, and recorded. Here are the cards that are charged at once.
 
 use super::done::{Conclude, Done};
 use super::orders::OrderHere;
 use super::state::Desk;
-use crate::ground::fault::Fault;
+use crate::ground::config::PROVIDER_CALL_MAX;
+use crate::ground::fault::{Fault, unexpected};
 use crate::ground::idempotency::{IdempotencyKey, digest};
-use crate::ground::metrics::Reconciled;
 use crate::mirror::Fact;
-use crate::payment::{Charge, ChargeError};
 use crate::tokens::Caller;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    BeginPayment, BoughtView, GiveUpPayment, HoldAnswer, HoldId, OrderId, OrderState, OrderView, Outcome, PaymentId,
-    PaymentOutcome, RecordPayment, Refusal, RequestId, ShardAnswer, ShardCommand, ShardQuery, Timestamp,
+    BeginPayment, BoughtView, GiveUpPayment, HoldAnswer, HoldId, Money, OpenPayment, OrderId, OrderState, OrderView,
+    Outcome, PaymentId, PaymentOutcome, RecordPayment, Refusal, RequestId, ShardAnswer, ShardCommand, ShardQuery,
+    Transaction,
 };
+use vestibule_payments::{Account, Begin, Begun, ProviderError, Status};
 
 /// The pause between two tries of a payment whose outcome is unknown: at first, and the longest.
 const RETRY_PAUSE_MIN: Duration = Duration::from_secs(1);
 
 const RETRY_PAUSE_MAX: Duration = Duration::from_secs(30);
-
-/// How long the payment provider has to answer.
-pub(super) const PROVIDER_PATIENCE: Duration = Duration::from_secs(30);
-
-/// If the provider does not know a charge this long after it began, it counts as never made: the request that wanted to
-/// make it is over.
-const UNHEARD_AFTER: Duration = Duration::from_secs(60);
-
-/// If the provider does not answer for this long about an order that has ended, the payment is given up.
-const SILENCE_MAX: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// A payment that the provider has accepted or declined.
 pub(crate) struct Paid {
@@ -46,7 +37,7 @@ impl Desk {
     /// the engine records it once. Of two requests with different keys, only one is charged at a time: see
     /// [`begin_payment`](Self::begin_payment).
     pub(crate) async fn pay(
-        &self,
+        self: &Arc<Self>,
         caller: Caller,
         id: OrderId,
         card: &str,
@@ -61,13 +52,11 @@ impl Desk {
 
         let outcome = match order.total.amount {
             0 => PaymentOutcome::Succeeded,
-            _ => {
-                self.must_take_money()?;
-                self.charge(&order, payment, card, is_known).await?
-            }
+            _ => self.charge(&order, payment, card, is_known).await?,
         };
+        let request = key.request(&*self.ids, caller.user);
         let Done { value: order, replayed, index } =
-            self.record_payment(&order, payment, outcome, key.request(&*self.ids, caller.user)).await?;
+            self.record_payment(id, payment, (outcome, order.total), request).await?;
         let here = self.here(order, name).await?;
         if !replayed && outcome == PaymentOutcome::Succeeded && here.order.state == OrderState::Completed {
             here.showtime.answered(Fact::Purchased(id));
@@ -75,97 +64,106 @@ impl Desk {
         Ok(Done { value: Paid { payment, outcome, here }, replayed, index })
     }
 
-    /// Asks the provider to charge a card, if no other payment of the order is under way.
+    /// Asks the provider to charge a card, if no other payment of the order is under way. If it takes longer than a request
+    /// may, the call goes on without the request, and its outcome is recorded all the same.
     async fn charge(
-        &self,
+        self: &Arc<Self>,
         order: &OrderView,
         payment: PaymentId,
         card: &str,
         is_known: bool,
     ) -> Result<PaymentOutcome, Fault> {
+        let house = self.mirror.showtime(order.showtime).await?.info.organisation;
+        let account = self.account_of(house).ok_or(Fault::NoPaymentProvider)?;
+        if !account.provider.abilities().takes_tokens {
+            return Err(Fault::UnknownCard);
+        }
         if !is_known {
-            self.begin_payment(order, payment).await?;
+            self.begin_payment(order, payment, &account).await?;
         }
-        let charge = self.payments.charge(Charge { payment, order: order.order, amount: order.total, card });
-        match tokio::time::timeout(PROVIDER_PATIENCE, charge).await.unwrap_or(Err(ChargeError::NoAnswer)) {
-            Ok(outcome) => Ok(outcome),
-            Err(ChargeError::UnknownCard) => {
-                if !is_known {
-                    self.give_up_payment(order.order, payment).await?;
-                }
-                Err(Fault::UnknownCard)
+        let (id, amount, desk) = (order.order, order.total, Arc::clone(self));
+        let (title, email, return_url, notice_url) = Default::default();
+        let (begun_at, token) = (order.placed_at, Some(card.to_owned()));
+        let begin = Begin { order: id, payment, begun_at, amount, token, title, email, return_url, notice_url };
+        let mut charging = Box::pin(async move {
+            match desk.hear(&account, PROVIDER_CALL_MAX, account.provider.begin(&begin)).await {
+                Ok(Begun::Over(Status::Paid { .. })) => Ok(PaymentOutcome::Succeeded),
+                Ok(Begun::Over(Status::Failed)) => Ok(PaymentOutcome::Failed),
+                Err(ProviderError::UnknownCard) => Err(Fault::UnknownCard),
+                Ok(_) | Err(_) => Err(Fault::ProviderSilent),
             }
-            Err(ChargeError::NoAnswer) => Err(Fault::ProviderSilent),
+        });
+        let Ok(charged) = tokio::time::timeout(self.config.provider_patience(), &mut charging).await else {
+            let desk = Arc::clone(self);
+            self.follow_up(async move {
+                if let Ok(outcome) = charging.await {
+                    // If this fails, the reconciler asks the provider.
+                    let _ = desk.record_payment(id, payment, (outcome, amount), RequestId(desk.ids.draw())).await;
+                }
+            });
+            return Err(Fault::ProviderSilent);
+        };
+        if charged == Err(Fault::UnknownCard) && !is_known {
+            self.give_up_payment(id, payment).await?;
         }
+        charged
     }
 
-    /// Records in the engine the outcome of a payment for the whole order.
+    /// Records in the engine the outcome of a payment.
     pub(super) async fn record_payment(
         &self,
-        order: &OrderView,
+        order: OrderId,
         payment: PaymentId,
-        outcome: PaymentOutcome,
+        (outcome, amount): (PaymentOutcome, Money),
         request: RequestId,
     ) -> Result<Done<Box<OrderView>>, Fault> {
-        let record = RecordPayment { order: order.order, payment, outcome, amount: order.total };
-        let applied = self.cluster.shard(order.order.group(), request, ShardCommand::RecordPayment(record)).await?;
-        let done = applied.done(None, |outcome| match outcome {
-            Outcome::Ordered { order } | Outcome::PaymentKnown { order, .. } => Ok(order),
-            other => Err(other),
-        })?;
+        let record = ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount });
+        let done = self.cluster.shard(order.group(), request, record).await?.done(None, recorded)?;
         self.refund_soon(&done.value);
         Ok(done)
     }
 
     /// Records a charge in the engine before it is made, so that no other payment of the order can begin meanwhile. If
-    /// one is under way, its gateway may have died, so the provider is asked for its outcome.
-    async fn begin_payment(&self, order: &OrderView, payment: PaymentId) -> Result<(), Fault> {
-        let id = order.order;
-        let begin = || async {
-            let command = ShardCommand::BeginPayment(BeginPayment { order: id, user: order.user, payment });
-            // Not under the caller's key: after the payment was given up, a repeated request would get the remembered
-            // reply that it has begun.
-            self.cluster.shard(id.group(), RequestId(self.ids.draw()), command).await
+    /// one is under way, its gateway may have died or its buyer changed their mind, so the provider is asked about it.
+    async fn begin_payment(&self, order: &OrderView, payment: PaymentId, account: &Account) -> Result<(), Fault> {
+        let begin = async || match self.open_payment(order, payment, account).await {
+            Err(Fault::Cluster(CallError::Upgrading)) => {
+                let begin = BeginPayment { order: order.order, user: order.user, payment };
+                let request = RequestId(self.ids.draw());
+                match self.cluster.shard(order.order.group(), request, ShardCommand::BeginPayment(begin)).await {
+                    // While the cluster is being upgraded, it cannot keep payments apart yet. Orders are paid all the same.
+                    Err(CallError::Upgrading) => Ok(()),
+                    applied => applied?.done(None, |_| Ok(())).map(drop),
+                }
+            }
+            opened => opened.map(drop),
         };
-        let mut applied = match begin().await {
-            // While the cluster is being upgraded, it cannot keep payments apart yet. Orders are paid all the same.
-            Err(CallError::Upgrading) => return Ok(()),
-            applied => applied?,
-        };
-        if let Err(Refusal::PaymentInProgress { payment: other, begun_at }) = applied.result
-            && self.poll_payment(order, other, begun_at).await?.is_some()
-        {
-            applied = begin().await?;
+        match begin().await {
+            Err(fault) if self.makes_way(order, &fault).await? => begin().await,
+            begun => begun,
         }
-        applied.done(None, |_| Ok(())).map(drop)
     }
 
-    /// Asks the provider for the outcome of a payment under way, and records it. Returns how the payment ended; `None` while that is open.
-    pub(super) async fn poll_payment(
+    /// Opens the transaction of a payment. `None` if its outcome is recorded already.
+    pub(super) async fn open_payment(
         &self,
         order: &OrderView,
         payment: PaymentId,
-        begun_at: Timestamp,
-    ) -> Result<Option<Reconciled>, Fault> {
-        let age = Duration::from_millis(self.clock.now().0.saturating_sub(begun_at.0));
-        let answer = tokio::time::timeout(PROVIDER_PATIENCE, self.payments.status(payment)).await;
-        let is_over = match answer.unwrap_or(Err(ChargeError::NoAnswer)) {
-            Ok(Some(outcome)) => {
-                self.record_payment(order, payment, outcome, RequestId(self.ids.draw())).await?;
-                return Ok(Some(Reconciled::of_charge(outcome)));
-            }
-            Ok(None) => age >= UNHEARD_AFTER,
-            Err(_) => order.state != OrderState::PendingPayment && age >= SILENCE_MAX,
-        };
-        if !is_over {
-            return Ok(None);
+        account: &Account,
+    ) -> Result<Option<Transaction>, Fault> {
+        let open = OpenPayment { order: order.order, user: order.user, payment, way: account.name.clone() };
+        // Not under the caller's key: after the payment was given up, a repeated request would get the remembered reply
+        // that it has begun.
+        let request = RequestId(self.ids.draw());
+        match self.cluster.shard(order.order.group(), request, ShardCommand::OpenPayment(open)).await?.outcome()? {
+            Outcome::Transacted { transaction } => Ok(Some(*transaction)),
+            Outcome::PaymentKnown { .. } => Ok(None),
+            other => Err(unexpected(&other)),
         }
-        self.give_up_payment(order.order, payment).await?;
-        Ok(Some(Reconciled::GivenUp))
     }
 
     /// Records that nothing was charged under this id, nor will be.
-    async fn give_up_payment(&self, order: OrderId, payment: PaymentId) -> Result<(), Fault> {
+    pub(super) async fn give_up_payment(&self, order: OrderId, payment: PaymentId) -> Result<(), Fault> {
         let command = ShardCommand::GiveUpPayment(GiveUpPayment { order, payment });
         match self.cluster.shard(order.group(), RequestId(self.ids.draw()), command).await {
             Ok(_) | Err(CallError::Upgrading) => Ok(()),
@@ -181,10 +179,8 @@ impl Desk {
     /// Retries a payment whose outcome is unknown, under its key, until it is known or the order has ended. If too many
     /// are under way, it does nothing, and the buyer has to retry.
     pub(crate) fn retry_payment(self: &Arc<Self>, caller: Caller, id: OrderId, card: String, key: IdempotencyKey) {
-        let Ok(permit) = Arc::clone(&self.retries).try_acquire_owned() else { return };
         let desk = Arc::clone(self);
-        tokio::spawn(async move {
-            let _permit = permit;
+        self.follow_up(async move {
             let mut pause = RETRY_PAUSE_MIN;
             loop {
                 tokio::time::sleep(pause).await;
@@ -204,18 +200,27 @@ impl Desk {
         }
     }
 
-    /// Refuses what costs money, if there is no payment provider.
-    pub(super) fn must_take_money(&self) -> Result<(), Fault> {
-        if self.payments.takes_money() { Ok(()) } else { Err(Fault::NoPaymentProvider) }
-    }
-
-    /// The same for an order of this hold: otherwise its seats would be kept for an order that cannot be paid.
+    /// Refuses an order of this hold if there is no way to pay it: otherwise its seats would be kept for nothing.
     pub(super) async fn must_be_payable(&self, id: HoldId) -> Result<(), Fault> {
-        let Err(fault) = self.must_take_money() else { return Ok(()) };
-        match self.cluster.ask_shard(id.group(), &ShardQuery::Hold(id), Consistency::Linearizable).await? {
-            (ShardAnswer::Hold(HoldAnswer::Live(hold)), _) if hold.total.amount > 0 => Err(fault),
-            _ => Ok(()),
+        if self.serves_all_houses() {
+            return Ok(());
         }
+        let (answer, _) = self.cluster.ask_shard(id.group(), &ShardQuery::Hold(id), Consistency::Linearizable).await?;
+        let ShardAnswer::Hold(HoldAnswer::Live(hold)) = answer else { return Ok(()) };
+        let showtime = self.mirror.showtime(hold.showtime).await?;
+        let has_account = self.account_of(showtime.info.organisation).is_some();
+        if hold.total.amount == 0 || has_account || self.transfer_offer(&showtime).await?.is_some() {
+            return Ok(());
+        }
+        Err(Fault::NoPaymentProvider)
+    }
+}
+
+/// The order after money was recorded, for the first time or again.
+pub(super) fn recorded(outcome: Outcome) -> Result<Box<OrderView>, Outcome> {
+    match outcome {
+        Outcome::Ordered { order } | Outcome::PaymentKnown { order, .. } => Ok(order),
+        other => Err(other),
     }
 }
 

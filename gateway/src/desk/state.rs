@@ -2,6 +2,7 @@
 
 use super::due_groups::DueGroups;
 use super::operators::Operators;
+use super::providers::Providers;
 use super::standings::Standings;
 use crate::ground::blocking::Heavy;
 use crate::ground::clock::CommonClock;
@@ -11,7 +12,6 @@ use crate::ground::returns::Returns;
 use crate::ground::site::Site;
 use crate::ground::streams::Streams;
 use crate::mirror::{Catalogue, Glances, Mirror, Pictures, Playbill, PreparedPages};
-use crate::payment::PaymentProvider;
 use crate::presence::Presence;
 use crate::tokens::{LinkKey, Tokens};
 use parking_lot::RwLock;
@@ -22,7 +22,7 @@ use vestibule_cluster::admin::Admin;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{Cluster, ClusterCalls};
 
-/// How many payments whose outcome is unknown are retried at once.
+/// How many payments are followed up at once after their requests have ended.
 const RETRIES_MAX: usize = 1_024;
 
 /// All that the use cases work with. The faces share one; only the use cases reach the cluster.
@@ -34,7 +34,6 @@ pub(crate) struct Desk {
     pub(crate) tokens: Arc<Tokens>,
     pub(crate) mirror: Arc<Mirror>,
     pub(crate) pages: PreparedPages,
-    pub(crate) payments: Arc<dyn PaymentProvider>,
     pub(crate) presence: Arc<Presence>,
     pub(crate) streams: Streams,
     /// When those come again who are turned away.
@@ -53,8 +52,9 @@ pub(crate) struct Desk {
     /// The key of the links to tickets, and when it was read.
     pub(super) link_key: RwLock<Option<(LinkKey, Instant)>>,
     pub(super) standings: Standings,
-    /// Limits the payments that are retried at once.
+    /// Limits the payments that are followed up at once.
     pub(super) retries: Arc<Semaphore>,
+    pub(super) providers: Providers,
     pub(super) due_groups: DueGroups,
     /// How operators reach the nodes, if that is set.
     pub(super) operators: RwLock<Option<Arc<Operators>>>,
@@ -67,7 +67,6 @@ impl Desk {
         cluster: Arc<dyn Cluster>,
         clock: Arc<dyn Clock>,
         ids: Arc<dyn IdSource>,
-        payments: Arc<dyn PaymentProvider>,
     ) -> Self {
         let config = Arc::new(config);
         let common_clock = CommonClock::new(clock);
@@ -103,7 +102,7 @@ impl Desk {
             clock,
             ids,
             metrics,
-            payments,
+            providers: Providers::default(),
             heavy,
             file_work,
             cluster,

@@ -12,7 +12,6 @@ use crate::ground::config::GatewayConfig;
 use crate::ground::fault::Fault;
 use crate::ground::site::Site;
 use crate::http::origin::NotAnOrigin;
-use crate::payment::{PaymentProvider, Sandbox};
 use axum::Router;
 use parking_lot::Mutex;
 use sha2::{Digest, Sha256};
@@ -22,6 +21,11 @@ use vestibule_cluster::Cluster;
 use vestibule_cluster::admin::Admin;
 use vestibule_cluster::seams::{Clock, Connector, IdSource};
 use vestibule_engine::{OrganisationId, Role, UserId};
+use vestibule_payments::Accounts;
+use vestibule_payments::direct::{Direct, PaymentProvider, Sandbox};
+
+/// The name of the account of a [`PaymentProvider`].
+const DIRECT: &str = "card";
 
 /// One gateway. Cloning gives another handle on the same one. It lives in a tokio runtime.
 #[derive(Clone)]
@@ -74,7 +78,8 @@ impl Gateway {
         Self::with_payments(config, cluster, clock, ids, Arc::new(Sandbox))
     }
 
-    /// A gateway whose payments go through `payments`.
+    /// A gateway whose payments go through `payments`, which charges cards at once. For providers with a page of their own
+    /// see [`with_accounts`](Self::with_accounts).
     pub fn with_payments(
         config: GatewayConfig,
         cluster: Arc<dyn Cluster>,
@@ -83,10 +88,30 @@ impl Gateway {
         payments: Arc<dyn PaymentProvider>,
     ) -> Self {
         let slots = Slots::new(config.requests_max);
-        let desk = Arc::new(Desk::new(config, cluster, clock, ids, payments));
+        let desk = Arc::new(Desk::new(config, cluster, clock, ids));
+        if payments.takes_money() {
+            desk.set_accounts(Accounts::only(DIRECT, Arc::new(Direct(payments))));
+        }
         let (ids, statuses) = (RequestIds::new(desk.ids.draw()), OnceLock::new());
         let edge = Arc::new(Edge { desk: Arc::clone(&desk), limits: OnceLock::new(), slots, ids, statuses });
         Self { desk, edge, drand: Arc::default() }
+    }
+
+    /// Takes money through these accounts, in place of the provider that it had. All gateways of a cluster need the same.
+    /// Refused if [`GatewayConfig::request_timeout`] leaves them no time to answer.
+    pub fn with_accounts(self, accounts: Accounts) -> Result<Self, GatewayError> {
+        self.desk
+            .config
+            .check()
+            .map_err(|detail| GatewayError { code: "invalid_request_timeout".to_owned(), detail })?;
+        self.desk.set_accounts(accounts);
+        Ok(self)
+    }
+
+    /// The same, and the sandbox with its page beside them. It moves no money, and sells for every house that has no account.
+    pub fn with_sandbox(self, mut accounts: Accounts) -> Result<Self, GatewayError> {
+        self.desk.add_sandbox(&mut accounts);
+        self.with_accounts(accounts)
     }
 
     /// Sets the public address, such as `https://tickets.example`. Links begin with it, and a request that changes
@@ -160,8 +185,8 @@ impl Gateway {
         router(Arc::clone(&self.edge))
     }
 
-    /// Reconciles payments in the background, and never ends: it polls the outcome of charges that were never
-    /// confirmed, and pays the refunds that orders owe. [`serve`](crate::serve) runs it; a caller that serves the
+    /// Reconciles payments in the background, and never ends: it polls the outcome of payments that were never
+    /// confirmed, ends those of orders that expire, and pays the refunds that orders owe. [`serve`](crate::serve) runs it; a caller that serves the
     /// [`router`](Self::router) in another way has to run it too.
     pub async fn reconcile_payments(&self) {
         self.desk.reconcile().await;

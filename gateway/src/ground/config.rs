@@ -27,7 +27,8 @@ pub struct GatewayConfig {
     pub write_patience: Duration,
     /// How long a query may take.
     pub read_patience: Duration,
-    /// How long any request may take, reading its body included.
+    /// How long any request may take, reading its body included. [`provider_patience`](Self::provider_patience) follows
+    /// from it.
     pub request_timeout: Duration,
     /// Requests under way at once; more are refused with 503. One show gets three quarters of them at most.
     pub requests_max: usize,
@@ -56,6 +57,29 @@ pub struct GatewayConfig {
     /// How long open connections have to finish when the gateway stops.
     pub drain_timeout: Duration,
 }
+
+impl GatewayConfig {
+    /// How long a request waits for a payment provider: three quarters of its own time, so that the buyer is still told not to
+    /// pay again. At most 30 seconds.
+    pub fn provider_patience(&self) -> Duration {
+        (self.request_timeout * 3 / 4).min(PROVIDER_CALL_MAX)
+    }
+
+    /// Refuses a time limit for requests that leaves a payment provider no time.
+    pub(crate) fn check(&self) -> Result<(), String> {
+        if self.provider_patience() >= PROVIDER_PATIENCE_MIN {
+            return Ok(());
+        }
+        Err(format!(
+            "a request has {:?}, which leaves a payment provider less than {PROVIDER_PATIENCE_MIN:?}",
+            self.request_timeout
+        ))
+    }
+}
+
+/// How long any call to a payment provider may take, also when no request waits for it.
+pub(crate) const PROVIDER_CALL_MAX: Duration = Duration::from_secs(30);
+const PROVIDER_PATIENCE_MIN: Duration = Duration::from_secs(2);
 
 /// Where work runs that takes a quarter of a millisecond or more.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -74,6 +74,14 @@ pub(crate) enum Fault {
     WrongBeacon(String),
     #[error("the card is not known")]
     UnknownCard,
+    #[error("the payment provider does not take this payment")]
+    PaymentRefused,
+    #[error("there is no such account, or no such payment of the sandbox")]
+    NoSuchAccount,
+    #[error("the notice is refused: {0}")]
+    BadNotice(vestibule_payments::BadNotice),
+    #[error("the file cannot be used: {0}")]
+    BadFile(vestibule_payments::bank::statement::BadFile),
     #[error("the file makes no picture: {0}")]
     NoPicture(vestibule_picture::Unfit),
 
@@ -131,7 +139,9 @@ pub(crate) enum Fault {
     Unavailable(String),
     #[error("the payment provider does not answer")]
     ProviderSilent,
-    #[error("this showtime has more orders than a report can list")]
+    #[error("the payment provider cannot be reached just now")]
+    ProviderUnavailable,
+    #[error("there are more orders than a report can list")]
     TooManyOrders,
     #[error("too many streams are open here: ask every few seconds instead")]
     TooManyStreams,
@@ -212,6 +222,11 @@ impl Fault {
             Self::DraftIncomplete { .. } => Code::DraftIncomplete,
             Self::WrongBeacon(_) => Code::WrongBeacon,
             Self::UnknownCard => Code::UnknownCard,
+            Self::PaymentRefused => Code::PaymentRefused,
+            Self::NoSuchAccount => Code::NotFound,
+            Self::BadNotice(_) => Code::InvalidNotice,
+            Self::BadFile(_) => Code::UnreadableFile,
+            Self::ProviderUnavailable => Code::ProviderUnavailable,
             Self::NoReceipt => Code::NoReceipt,
             Self::OnlyAccessible { .. } => Code::NoSeatsFit,
             Self::HoldGone => Code::HoldGone,

@@ -43,6 +43,8 @@ struct Counters {
     streams_ended: Family<StreamEndLabels, Counter>,
     reconciled: Family<ReconciledLabels, Counter>,
     refunds_due: Gauge,
+    provider_errors: Family<AccountLabels, Counter>,
+    notices: Family<AccountLabels, Counter>,
     certificates: CertificateFigures,
 }
 
@@ -75,6 +77,12 @@ impl StreamEnd {
 
 #[derive(Debug, Clone, Hash, PartialEq, Eq, EncodeLabelSet)]
 struct ReconciledLabels {
+    outcome: &'static str,
+}
+
+#[derive(Debug, Clone, Hash, PartialEq, Eq, EncodeLabelSet)]
+struct AccountLabels {
+    account: String,
     outcome: &'static str,
 }
 
@@ -174,6 +182,9 @@ impl Metrics {
         }
         let refunds_due = Gauge::default();
         registry.register("refunds_due", "Orders with a due refund, at the last check", refunds_due.clone());
+        let [provider_errors, notices] = [(); 2].map(|()| Family::<AccountLabels, Counter>::default());
+        registry.register("provider_errors", "Calls to payment providers without a result", provider_errors.clone());
+        registry.register("payment_notices", "Notices of payment providers", notices.clone());
         let certificates = CertificateFigures::new(clock);
         registry.register_collector(Box::new(certificates.clone()));
         Self(Arc::new(Counters {
@@ -197,6 +208,8 @@ impl Metrics {
             streams_ended,
             reconciled,
             refunds_due,
+            provider_errors,
+            notices,
             certificates,
         }))
     }
@@ -249,6 +262,26 @@ impl Metrics {
     /// A payment or refund was reconciled, or an attempt failed.
     pub(crate) fn reconciled(&self, outcome: Reconciled) {
         self.0.reconciled.get_or_create(&ReconciledLabels { outcome: outcome.as_str() }).inc();
+    }
+
+    /// Shows the counters of an account from the start.
+    pub(crate) fn add_account(&self, account: &str) {
+        let labels = |outcome| AccountLabels { account: account.to_owned(), outcome };
+        for outcome in ["silent", "limited", "key", "refused"] {
+            drop(self.0.provider_errors.get_or_create(&labels(outcome)));
+        }
+        for outcome in ["accepted", "refused"] {
+            drop(self.0.notices.get_or_create(&labels(outcome)));
+        }
+    }
+
+    pub(crate) fn provider_error(&self, account: &str, outcome: &'static str) {
+        self.0.provider_errors.get_or_create(&AccountLabels { account: account.to_owned(), outcome }).inc();
+    }
+
+    pub(crate) fn notice(&self, account: &str, is_accepted: bool) {
+        let outcome = if is_accepted { "accepted" } else { "refused" };
+        self.0.notices.get_or_create(&AccountLabels { account: account.to_owned(), outcome }).inc();
     }
 
     pub(crate) fn refunds_due(&self, orders: u64) {

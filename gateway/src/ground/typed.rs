@@ -105,6 +105,11 @@ fn is_blank(letter: char) -> bool {
     letter.is_whitespace() || matches!(letter, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}')
 }
 
+/// The number of an order as people say it: its group, and its number there.
+pub(crate) fn order_number(order: vestibule_engine::OrderId) -> String {
+    format!("{}-{:04}", order.group().0, order.counter())
+}
+
 #[cfg(test)]
 mod tests {
     use super::{address, meant_address};

@@ -147,6 +147,12 @@ pub(crate) fn read_json<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Problem>
     Ok(value)
 }
 
+/// The day in a parameter or member of this name.
+pub(crate) fn day(name: &str, text: &str) -> Result<jiff::civil::Date, Problem> {
+    let day = text.trim().parse().ok().filter(|_| text.trim().len() == "2027-01-31".len());
+    day.ok_or_else(|| Problem::malformed(format!("{name} is no day such as 2027-01-31")).with("field", name))
+}
+
 /// The parameters of the query string, percent-decoded. Of several with one name the first counts.
 #[derive(Debug, Default)]
 pub(crate) struct Query(Vec<(String, String)>);
@@ -174,6 +180,11 @@ impl Query {
     pub(crate) fn parsed<T: FromStr>(&self, name: &str) -> Result<Option<T>, Problem> {
         let fault = || Problem::malformed(format!("the parameter {name} is not valid")).with("field", name);
         self.text(name).map(|text| text.parse().map_err(|_| fault())).transpose()
+    }
+
+    /// A parameter that is a day, such as `2027-01-31`.
+    pub(crate) fn day(&self, name: &str) -> Result<Option<jiff::civil::Date>, Problem> {
+        self.text(name).map(|text| day(name, text)).transpose()
     }
 
     /// A parameter that is a time in RFC 3339, or only a day, which `of_day` turns into a time.

@@ -65,7 +65,8 @@ pub(super) fn pay_form(desk: &Desk, refused: Option<(&Form, &Problem)>, email: O
         };
         Typed { value, problem: is_at_fault.then_some(fault) }
     };
-    let cards = desk.payments.test_cards().iter();
+    let cards = desk.abilities_of(Default::default()).test_cards;
+    let cards = cards.iter();
     Pay {
         name: if email.is_some() { Typed::default() } else { typed("name") },
         email: email.map_or_else(|| typed("email"), |email| Typed { value: email.to_owned(), problem: None }),

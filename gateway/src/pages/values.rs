@@ -1,10 +1,11 @@
 //! Converts values of the cluster into those of the pages.
 
 use crate::desk::OrderHere;
+pub(super) use crate::ground::typed::order_number;
 use crate::mirror::{Layout, OnTheBill, Showtime};
 use crate::passes::{self, Spot};
 use std::collections::BTreeMap;
-use vestibule_engine::{CategoryCounts, HoldId, OrderId, Places, SEAT_COMPANION, SEAT_WHEELCHAIR, SeatId, Timestamp};
+use vestibule_engine::{CategoryCounts, HoldId, Places, SEAT_COMPANION, SEAT_WHEELCHAIR, SeatId, Timestamp};
 use vestibule_web::views::{HoldItem, Moment, Money, Pass, PassState, PriceGroup, SeatKind, SeatName, Show};
 
 pub(super) fn money(money: vestibule_engine::Money) -> Money {
@@ -52,11 +53,6 @@ fn seat_name(layout: &Layout, seat: SeatId) -> Option<SeatName> {
     let seat = row.seats.get(seat.0.checked_sub(span.first.0)? as usize)?;
     let row = if row.name.is_empty() { "–" } else { &row.name };
     Some(SeatName { section: section.name.clone(), row: row.to_owned(), seat: seat.number.clone() })
-}
-
-/// The number of an order as people say it: its group, and its number there.
-pub(super) fn order_number(order: OrderId) -> String {
-    format!("{}-{:04}", order.group().0, order.counter())
 }
 
 /// The wheelchair spaces and companion seats among these, by their ids.

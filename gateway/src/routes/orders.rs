@@ -1,6 +1,6 @@
-//! Orders and payments.
+//! Orders, their passes and their refunds.
 
-use crate::desk::{Desk, OrderHere, Paid, Part};
+use crate::desk::{Desk, OrderHere, Part, Repayment};
 use crate::ground::fault::no_such_hold;
 use crate::ground::idempotency::IdempotencyKey;
 use crate::http::answers::{json, replayed};
@@ -13,12 +13,9 @@ use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_api::bodies::orders::{
-    OrderBody, OrderInput, PaidBody, Payer, PaymentInput, PaymentMethod, PlacesInput, RefundInput, RefundedBody,
-};
+use vestibule_api::bodies::orders::{OrderBody, OrderInput, Payer, PlacesInput, RefundInput, RefundedBody};
 use vestibule_api::bodies::passes::{PassBody, PassList, PassState};
 use vestibule_api::bodies::seating::SeatBody;
-use vestibule_api::words::payment_status;
 use vestibule_engine::{CategoryId, OrderId};
 
 /// `POST /orders`
@@ -67,27 +64,6 @@ pub(super) async fn cancel(
     answer(StatusCode::OK, &done.value, done.replayed)
 }
 
-/// `POST /orders/{id}/payments`
-pub(super) async fn pay(
-    State(desk): State<Arc<Desk>>,
-    Id(id): Id<OrderId>,
-    caller: Caller,
-    key: IdempotencyKey,
-    Body(input): Body<PaymentInput>,
-) -> Result<Response, Problem> {
-    let PaymentMethod::Card { token: card } = &input.method;
-    let done = desk.pay(caller, id, card, &key).await?;
-    let Paid { payment, outcome, here } = &done.value;
-    let body = PaidBody {
-        payment_id: payment.to_string(),
-        order_id: id.to_string(),
-        status: payment_status(*outcome),
-        amount: here.order.total.into(),
-        order: order_body(here),
-    };
-    Ok(replayed(json(StatusCode::OK, &body)?, done.replayed))
-}
-
 /// `POST /orders/{id}/refunds`, by the organiser.
 pub(super) async fn refund(
     State(desk): State<Arc<Desk>>,
@@ -99,11 +75,16 @@ pub(super) async fn refund(
     let (part, keeps_places, reason) = refund_of(input)?;
     let done = desk.refund_order(caller, id, part, keeps_places, reason, &key).await?;
     let order = order_body(&done.value);
-    let paid_back_by = if desk.payments.can_refund() { Payer::Provider } else { Payer::Organizer };
+    // The refund is made whether or not this can be read.
+    let by_hand = match desk.see_money(&done.value, false).await.ok().and_then(|money| money.repayment) {
+        Some(repayment) => matches!(repayment, Repayment::ByHand(_)),
+        None => !desk.abilities_of(done.value.showtime.info.organisation).refunds,
+    };
+    let paid_back_by = if by_hand { Payer::Organizer } else { Payer::Provider };
     Ok(replayed(json(StatusCode::ACCEPTED, &RefundedBody { order, paid_back_by })?, done.replayed))
 }
 
-fn answer(status: StatusCode, order: &OrderHere, was_replayed: bool) -> Result<Response, Problem> {
+pub(super) fn answer(status: StatusCode, order: &OrderHere, was_replayed: bool) -> Result<Response, Problem> {
     Ok(replayed(json(status, &order_body(order))?, was_replayed))
 }
 

@@ -201,7 +201,7 @@ fn list(guests: &Guests) -> Result<Response, Problem> {
 }
 
 /// The format of the file that is wanted, such as `?format=csv`. `None` for JSON.
-fn kind(query: &Query) -> Result<Option<Kind>, Problem> {
+pub(super) fn kind(query: &Query) -> Result<Option<Kind>, Problem> {
     match query.text("format") {
         None | Some("json") => Ok(None),
         Some("csv") => Ok(Some(Kind::Csv)),
@@ -222,14 +222,14 @@ async fn name_of(desk: &Desk, what: &str, language: Language, showtime: &Showtim
 }
 
 /// Small Latin letters and digits, with a dash for everything else: any header and any file system takes them.
-fn slug(text: &str) -> String {
+pub(super) fn slug(text: &str) -> String {
     let text = plain(text);
     let words = text.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     words.collect::<Vec<_>>().join("-")
 }
 
 /// Writes a file. It may take a second, so it does not run where tokens are signed: buyers wait for those.
-async fn file(
+pub(super) async fn file(
     desk: &Desk,
     table: impl FnOnce() -> Table + Send + 'static,
     kind: Kind,

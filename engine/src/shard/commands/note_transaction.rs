@@ -34,8 +34,8 @@ impl Shard {
             if ask.look_at.is_some() {
                 self.transactions.set_look(ask.order, noted.kind, ask.look_at);
             }
-            noted.state =
-                ask.state.filter(|&state| state != State::Ended || noted.kind == Kind::Payment).unwrap_or(noted.state);
+            let may_end = noted.kind == Kind::Payment || noted.reference.is_empty();
+            noted.state = ask.state.filter(|&state| state != State::Ended || may_end).unwrap_or(noted.state);
             if noted.state == State::Ended {
                 self.end_payment(ask.order, ask.id);
             }

@@ -5,7 +5,9 @@ use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::order::{closed_state, due_in, owes};
 use crate::shard::payment_history::forgets_failures;
-use crate::{Event, OrderState, Outcome, PaymentOutcome, PaymentView, RecordRefund, Refusal, TransactionKind};
+use crate::{
+    Event, OrderState, Outcome, PaymentOutcome, PaymentView, RecordRefund, Refusal, TransactionKind, TransactionState,
+};
 
 /// What a report about a refund changes, with the index at which the order lists the refund, if it does.
 enum News {
@@ -42,6 +44,11 @@ impl Shard {
     fn refund_news(&self, ask: &RecordRefund) -> Result<News, Refusal> {
         check_amount(ask.amount, 1)?;
         let order = self.order(ask.order)?;
+        // Two gateways may hear of one refund, and the one that heard "done" before it bounced may come second.
+        let noted = self.transactions.get(ask.order, ask.refund).map(|it| (it.kind, it.state));
+        if noted == Some((TransactionKind::Refund, TransactionState::Failed)) {
+            return Ok(News::None(Outcome::PaymentKnown { payment: ask.refund, order: Box::new(order.clone()) }));
+        }
         let (mut known, mut is_known) = (None, false);
         if let Some((index, refund)) = self.known_payment(order, ask.refund) {
             (known, is_known) = (index, true);

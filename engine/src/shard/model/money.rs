@@ -597,6 +597,10 @@ impl Model {
         check_amount(ask.amount, 1)?;
         let index = self.order_index(ask.order)?;
         let order = self.orders[index].clone();
+        let known = self.find(ask.order, ask.refund).filter(|known| known.kind == TransactionKind::Refund);
+        if known.is_some_and(|known| known.state == TransactionState::Failed) {
+            return Ok(Outcome::PaymentKnown { payment: ask.refund, order: Box::new(order) });
+        }
         let Some(slot) = slot(&order, &self.older_payments, ask.refund, ask.outcome, ask.amount, true)? else {
             return Ok(Outcome::PaymentKnown { payment: ask.refund, order: Box::new(order) });
         };

@@ -34,7 +34,7 @@ impl Model {
         self.dealings.get(&order).map(|dealings| dealings.transactions.clone()).unwrap_or_default()
     }
 
-    fn find(&self, order: OrderId, id: PaymentId) -> Option<Transaction> {
+    pub(super) fn find(&self, order: OrderId, id: PaymentId) -> Option<Transaction> {
         self.transactions(order).into_iter().find(|transaction| transaction.id == id)
     }
 
@@ -153,7 +153,7 @@ impl Model {
         if is_live {
             self.looks.extend(ask.look_at.map(|at| ((ask.order, is_refund), at)));
             match ask.state {
-                Some(Ended) if !is_refund => {
+                Some(Ended) if !is_refund || known.reference.is_empty() => {
                     known.state = Ended;
                     self.end_payment(ask.order, ask.id);
                 }

@@ -199,6 +199,19 @@ fn what_comes_back_has_a_line_of_its_own() {
         7s gw dispute o1 p1 d3 ended   => Dispute of 500 since 6s is Ended, du_1
         8s gw dispute o1 p1 d3 done    => Dispute of 500 since 6s is Ended, du_1
         9s org show ledger             => 2s card Payment 10000, 4s cash Refund -700, 5s cash Refund 700, 6s card Dispute -500, 7s card Dispute 500
-        9s org show o1                 => o1 completed: A1 A2, 10000, captured 10000, due 700
+        9s gw askback o1 planned 700   => Refund of 700 since 9s is Open
+        9s gw note o1 planned ended    => Refund of 700 since 9s is Ended
+        9s org handback o1 r4 700      => o1 completed: A1 A2, 10000, captured 10000, refunded 700
     "#]]);
+}
+
+#[test]
+fn a_refund_that_has_failed_at_its_provider_is_not_done_by_an_older_report() {
+    let mut world = World::new();
+    let lines = "0s org raise 3; 0s org sale passthrough; 1s ann hold A1; 1s ann order h1; 2s gw pay o1 p1 ok 7; \
+                 3s gw askback o1 planned 7";
+    lines.split("; ").for_each(|line| assert!(!world.run(line).starts_with("refused"), "{line}"));
+    let refund = world.shard.due_refunds.get(1).unwrap().refund.0;
+    world.run(&format!("4s gw repay o1 r{refund} no 7"));
+    assert!(world.run(&format!("5s gw repay o1 r{refund} ok 7")).ends_with("captured 7, due 7"));
 }

@@ -31,8 +31,8 @@ const GUESSES: u32 = 20;
 /// Many people may share an address, and are refused together: they are spread over so many seconds.
 const SPREAD_SECS: u128 = 10;
 /// Paths that count as nothing. A page without its styles and scripts is worse than none, and whoever looks after the
-/// gateway must always be answered.
-const FREE: [&str; 3] = ["/assets/", "/health/", "/metrics"];
+/// gateway must always be answered. A payment provider sends the notices of all buyers from a few addresses.
+const FREE: [&str; 4] = ["/assets/", "/health/", "/metrics", crate::desk::NOTICES];
 
 const RATE_LIMIT: HeaderName = HeaderName::from_static("ratelimit");
 const RATE_LIMIT_POLICY: HeaderName = HeaderName::from_static("ratelimit-policy");

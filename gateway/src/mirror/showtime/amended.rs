@@ -131,6 +131,15 @@ impl Showtime {
         Ok(())
     }
 
+    /// Reads the particulars unless they are fresh. A change of a showtime that stands still is not followed otherwise.
+    pub(crate) async fn know_particulars(&self) -> Result<(), Fault> {
+        let is_fresh = {
+            let copy = self.amended.particulars.lock();
+            copy.read_at.is_some() && copy.age() <= FRESH
+        };
+        if is_fresh { Ok(()) } else { self.read_particulars(Consistency::AppliedMin(0)).await }
+    }
+
     /// Reads the particulars again if this status, which reflects `index`, hints that they have changed.
     pub(super) async fn follow_status(&self, view: &ShowtimeView, index: u64) -> Result<(), Fault> {
         let may_differ = {

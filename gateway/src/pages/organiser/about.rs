@@ -33,13 +33,15 @@ pub(crate) async fn show_page(
 }
 
 /// The texts of a profile that were edited. Notes all that are wrong, and those of the `needed` fields that are empty.
-fn read(form: &Form, kinds: &[(&str, Kind)], needed: &[&str]) -> (Profile, Wrongs) {
+pub(super) fn read(form: &Form, kinds: &[(&str, Kind)], needed: &[&str]) -> (Profile, Wrongs) {
     let empty = needed.iter().filter(|name| form.text(name).is_empty());
     let (mut texts, mut wrong) = (Profile::new(), empty.map(|&name| (name.to_owned(), "needed")).collect::<Wrongs>());
     for &(name, kind) in kinds {
         let why = match kind {
             Kind::Number(_) => "number",
-            Kind::Line | Kind::Lines => "text",
+            Kind::Line | Kind::Lines | Kind::Holder => "text",
+            Kind::Iban => "iban",
+            Kind::Bic => "bic",
             Kind::Email => "email",
             Kind::Phone => "phone",
             Kind::Link => "link",

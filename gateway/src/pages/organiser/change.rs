@@ -160,7 +160,7 @@ async fn draw(
         (None, Some(refused)) if !refused.wrong.is_empty() => StatusCode::UNPROCESSABLE_ENTITY,
         (None, _) => StatusCode::OK,
     };
-    let by_hand = !desk.payments.can_refund();
+    let by_hand = !desk.abilities_of(showtime.info.organisation).refunds;
     let is_moving = particulars.cancellation.is_some() && back.waiting + back.under_way > 0 && !by_hand;
     let failures = back.failures.iter().map(|&(order, due)| (order.to_string(), order_number(order), money(due)));
     let sale = patiently(|| showtime.status_now()).await?.view;
