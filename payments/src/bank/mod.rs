@@ -7,3 +7,4 @@ pub mod payee;
 pub mod payout;
 pub mod reference;
 pub mod statement;
+mod table;

@@ -1,5 +1,15 @@
 //! Bank statements: CAMT.053, MT940 and CSV.
 
+mod camt;
+pub(super) mod days;
+mod entries;
+mod mt940;
+pub(super) mod numbers;
+mod sheet;
+#[cfg(test)]
+mod tests;
+
+use super::table;
 use jiff::civil::Date;
 use vestibule_engine::{Currency, Money, OrderId};
 
@@ -51,6 +61,13 @@ pub enum BadFile {
 }
 
 /// Reads a statement, whatever its format and encoding. `usual` is the currency of a table that names none.
-pub fn read(_file: &[u8], _usual: Currency) -> Result<Statement, BadFile> {
-    Err(BadFile::Format)
+pub fn read(file: &[u8], usual: Currency) -> Result<Statement, BadFile> {
+    let text = table::decode(file)?;
+    if text.trim_start().starts_with('<') {
+        camt::read(&text)
+    } else if mt940::is_one(&text) {
+        mt940::read(&text)
+    } else {
+        sheet::read(&text, usual)
+    }
 }

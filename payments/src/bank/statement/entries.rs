@@ -1,0 +1,64 @@
+//! Collects the lines of a statement, and gives each credit its checksum. All formats end here.
+
+use super::{BadFile, Credit, LINES_MAX, Statement};
+use crate::bank::reference::orders_in;
+use crate::bank::table::{one_line, plain};
+use jiff::civil::Date;
+use sha2::{Digest, Sha256};
+use std::collections::BTreeMap;
+use vestibule_engine::Money;
+
+const PAYER_LEN_MAX: usize = 70;
+const TEXT_LEN_MAX: usize = 300;
+
+/// A statement while it is read.
+#[derive(Default)]
+pub(super) struct Entries {
+    pub(super) statement: Statement,
+    /// How many credits so far had these facts.
+    equals: BTreeMap<String, usize>,
+}
+
+impl Entries {
+    /// Adds a booked line. It is a credit only if its amount is above 0.
+    pub(super) fn booked(&mut self, day: Date, amount: Money, payer: &str, text: &str) -> Result<(), BadFile> {
+        if amount.amount <= 0 {
+            return self.other();
+        }
+        self.check_room()?;
+        let orders = orders_in(text);
+        // Checksums are stored. If these facts are ever written differently, old statements are booked a second time.
+        let about = if orders.is_empty() {
+            format!("text {}{}", plain(payer), plain(text))
+        } else {
+            format!("orders {}", orders.iter().map(ToString::to_string).collect::<Vec<_>>().join(" "))
+        };
+        let facts = format!("{day}\n{}\n{}\n{about}\n", amount.amount, amount.currency);
+        let hash = Sha256::new_with_prefix(&facts);
+        let before = self.equals.entry(facts).or_default();
+        let mut checksum = format!("{:x}", hash.chain_update(before.to_string()).finalize());
+        checksum.truncate(32);
+        *before += 1;
+        let (payer, text) = (one_line(payer, PAYER_LEN_MAX), one_line(text, TEXT_LEN_MAX));
+        self.statement.credits.push(Credit { day, amount, payer, text, orders, checksum });
+        Ok(())
+    }
+
+    /// Counts a line that is no credit.
+    pub(super) fn other(&mut self) -> Result<(), BadFile> {
+        self.check_room()?;
+        self.statement.others += 1;
+        Ok(())
+    }
+
+    fn check_room(&self) -> Result<(), BadFile> {
+        if self.statement.credits.len() + self.statement.others < LINES_MAX { Ok(()) } else { Err(BadFile::TooLong) }
+    }
+}
+
+/// Adds a technical field to a text, but only if a reference stands there that the text lacks.
+pub(super) fn with_references(text: String, field: &str) -> String {
+    let known = orders_in(&text);
+    let has_more = orders_in(field).iter().any(|order| known.binary_search(order).is_err());
+    if has_more { format!("{text} {field}") } else { text }
+}

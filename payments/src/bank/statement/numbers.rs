@@ -1,0 +1,112 @@
+//! Amounts as tables write them. `1.234` has two readings, so the whole column decides which mark is the decimal one.
+
+use crate::amounts::{digits, from_decimal};
+use crate::bank::table::{self, plain};
+use vestibule_engine::{Currency, Money};
+
+/// The decimal mark of a column, if any of its cells shows it.
+#[derive(Debug, Clone, Copy)]
+pub(in crate::bank) struct Notation(Option<char>);
+
+/// A cell, taken apart.
+struct Written {
+    is_negative: bool,
+    /// Digits, points and commas.
+    number: String,
+    currency: Option<Currency>,
+}
+
+impl Notation {
+    /// The first cell with only one reading decides. A later cell in the other notation then cannot be read.
+    pub(in crate::bank) fn of<'a>(cells: impl Iterator<Item = &'a str>) -> Self {
+        Self(cells.filter_map(Written::new).find_map(|it| match (it.decimal('.'), it.decimal(',')) {
+            (Some(_), None) => Some('.'),
+            (None, Some(_)) => Some(','),
+            _ => None,
+        }))
+    }
+
+    /// `None` if the cell is no amount in this currency, or has two readings. An empty cell is 0.
+    pub(in crate::bank) fn read(self, cell: &str, currency: Currency) -> Option<Money> {
+        if cell.is_empty() {
+            return Some(Money::zero(currency));
+        }
+        let written = Written::new(cell).filter(|it| it.currency.is_none_or(|named| named == currency))?;
+        // Many currencies use this symbol. The codes of dollars end in D.
+        if cell.contains('$') && currency.0[2] != b'D' {
+            return None;
+        }
+        let decimal = match self.0 {
+            Some(mark) => written.decimal(mark)?,
+            None if written.number.contains(['.', ',']) && digits(currency) > 0 => return None,
+            // In a currency without decimals, a mark before three digits can only group thousands.
+            None => [',', '.'].into_iter().filter_map(|mark| written.decimal(mark)).find(|it| !it.contains('.'))?,
+        };
+        let amount = from_decimal(&decimal, currency)?.amount;
+        Some(Money { amount: if written.is_negative { -amount } else { amount }, currency })
+    }
+}
+
+/// The currency that stands beside the number in a cell.
+pub(super) fn currency_in(cell: &str) -> Option<Currency> {
+    Written::new(cell)?.currency
+}
+
+/// Whether a word says that money has left. `None` if it says neither that nor the opposite.
+pub(super) fn is_debit(word: &str) -> Option<bool> {
+    match (word, plain(word).as_str()) {
+        ("-", _) | (_, "s" | "soll" | "af" | "d" | "db" | "dr" | "dbit" | "debit" | "debet") => Some(true),
+        ("+", _) | (_, "h" | "haben" | "bij" | "c" | "cr" | "crdt" | "credit") => Some(false),
+        _ => None,
+    }
+}
+
+impl Written {
+    fn new(cell: &str) -> Option<Self> {
+        let is_number = |it: char| it.is_ascii_digit() || matches!(it, '.' | ',');
+        let (start, end) = (cell.find(is_number)?, cell.rfind(is_number)? + 1);
+        let number = cell[start..end].chars().filter(|it| !it.is_whitespace() && !matches!(it, '\'' | '’')).collect();
+        let around = format!("{} {}", &cell[..start], &cell[end..]);
+        let minus = ['-', '−', '–', '('];
+        let mut written = Self { is_negative: around.contains(minus), number, currency: None };
+        let words = around.split(|it: char| it.is_whitespace() || minus.contains(&it) || matches!(it, '+' | ')' | '$'));
+        for word in words.filter(|word| !word.is_empty()) {
+            match table::currency(word) {
+                Some(currency) => written.currency = Some(currency),
+                None => written.is_negative |= is_debit(word)?,
+            }
+        }
+        Some(written)
+    }
+
+    /// The number with a point and without grouping, if `mark` can be its decimal mark.
+    fn decimal(&self, mark: char) -> Option<String> {
+        let (whole, fraction) = self.number.split_once(mark).unwrap_or((&self.number, ""));
+        let groups: Vec<&str> = whole.split(if mark == '.' { ',' } else { '.' }).collect();
+        let (first, rest) = groups.split_first()?;
+        let leads = (1..=3).contains(&first.len()) && !first.starts_with('0');
+        let is_grouped_well = rest.is_empty() || (leads && rest.iter().all(|group| group.len() == 3));
+        let is_digits = groups.iter().chain([&fraction]).all(|part| part.bytes().all(|byte| byte.is_ascii_digit()));
+        let point = if fraction.is_empty() { "" } else { "." };
+        (is_grouped_well && is_digits).then(|| format!("0{}{point}{fraction}", groups.concat()))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn column(code: &str, cells: &[&str]) -> Vec<Option<i64>> {
+        let notation = Notation::of(cells.iter().copied());
+        cells.iter().map(|cell| Some(notation.read(cell, Currency::new(code).unwrap())?.amount)).collect()
+    }
+
+    #[test]
+    fn the_column_decides_and_nothing_is_guessed() {
+        assert_eq!(column("EUR", &["1.234", "-5,5", "1.234,56 €"]), [123_400, -550, 123_456].map(Some));
+        assert_eq!(column("EUR", &["1,234", "(7.00)", "1'000.10 DR"]), [123_400, -700, -100_010].map(Some));
+        assert_eq!(column("EUR", &["1.230", "12"]), [None, Some(1_200)]);
+        assert_eq!(column("EUR", &["1,50", "1.50", "1,505", "2,00 USD", "$2", "1e3"])[1..], [None; 5]);
+        assert_eq!(column("JPY", &["1,000", "12"]), [1_000, 12].map(Some));
+    }
+}

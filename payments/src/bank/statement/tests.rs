@@ -1,0 +1,135 @@
+use super::*;
+use crate::bank::reference;
+use vestibule_engine::GroupId;
+
+const EUR: Currency = Currency(*b"EUR");
+const ORDER: OrderId = OrderId::new(GroupId(1), 42);
+
+/// `<1>` and `<2>` stand for the halves of a reference.
+fn filled(sample: &str) -> String {
+    let reference = reference::of(ORDER);
+    sample.replace("<1>", &reference[..9]).replace("<2>", &reference[9..])
+}
+
+/// Each credit on a line, and then the number of other lines.
+fn told(sample: &str) -> Vec<String> {
+    let statement = read(filled(sample).as_bytes(), EUR).unwrap();
+    let tell = |it: &Credit| format!("{} {} {} {}", it.day, it.amount, it.payer, it.orders.len());
+    statement.credits.iter().map(tell).chain([statement.others.to_string()]).collect()
+}
+
+fn camt(entries: &[String]) -> String {
+    let start = "<?xml version='1.0'?>\n<Document xmlns='urn:iso:std:iso:20022:tech:xsd:camt.053.001.08'>";
+    format!("{start}<BkToCstmrStmt><Stmt>{}</Stmt></BkToCstmrStmt></Document>", entries.concat())
+}
+
+fn entry(amount: &str, status: &str, more: &str) -> String {
+    format!(
+        "<Ntry><Amt Ccy='EUR'>{amount}</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts>{status}</Sts>\
+         <BookgDt><DtTm>2027-01-02T09:00:00</DtTm></BookgDt>{more}</Ntry>"
+    )
+}
+
+fn samples() -> [String; 3] {
+    let details = "<NtryDtls><TxDtls><RltdPties><Dbtr><Pty><Nm>Ann Müster</Nm></Pty></Dbtr></RltdPties>\
+                   <RmtInf><Ustrd>Karten <1></Ustrd><Ustrd><2></Ustrd></RmtInf></TxDtls></NtryDtls>";
+    [
+        camt(&[entry("1234.5", "<Cd>BOOK</Cd>", details), entry("5", "PDNG", "")]),
+        "{1:F01TEST}{4:\r\n:20:1\r\n:60F:C261230EUR0,\r\n:61:2612310102CR1234,5NTRFNONREF\r\n\
+         :86:166?00GUTSCHRIFT?20SVWZ+<1>?2\r\n1<2>?32Ann Mü?33ster\r\n:61:270102RD5,NTRF\r\n:62F:C270102EUR1239,50\r\n-}"
+            .into(),
+        "Konto;Theater\r\n\r\nBuchungstag;Auftraggeber;Verwendungszweck;Betrag (€);Info\r\n\
+         02.01.27;Ann Müster;\"<1>\r\n<2>\";1.234,50;\r\n03.01.27;Bob;x;5,00;Umsatz vorgemerkt\r\nSumme;;;1.239,50\r\n"
+            .into(),
+    ]
+    .map(|sample| filled(&sample))
+}
+
+#[test]
+fn a_payment_has_one_checksum_in_all_formats_and_encodings() {
+    let mut checksums = Vec::new();
+    for sample in samples() {
+        assert_eq!(told(&sample), ["2027-01-02 123450 EUR Ann Müster 1", "1"], "{sample}");
+        let wide = format!("\u{feff}{sample}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let narrow = encoding_rs::WINDOWS_1252.encode(&sample).0.into_owned();
+        for file in [format!("\u{feff}{sample}").into_bytes(), wide, narrow] {
+            let credit = read(&file, EUR).unwrap().credits.remove(0);
+            assert_eq!((&*credit.payer, &*credit.orders), ("Ann Müster", &[ORDER][..]));
+            checksums.push(credit.checksum);
+        }
+    }
+    checksums.dedup();
+    assert_eq!((checksums.len(), checksums[0].len()), (1, 32));
+}
+
+#[test]
+fn equal_lines_have_different_checksums_and_long_texts_are_searched_whole() {
+    let line = filled(&format!("2027-01-02,5,a\u{7}{}<1><2>\n", "b".repeat(400)));
+    let credits = read(format!("Date,Amount,Reference\n{line}{line}").as_bytes(), EUR).unwrap().credits;
+    assert_ne!(credits[0].checksum, credits[1].checksum);
+    assert_eq!((&credits[0].text[..3], credits[0].text.len(), &*credits[0].orders), ("a b", 300, &[ORDER][..]));
+}
+
+#[test]
+fn a_batch_is_split_only_if_it_adds_up() {
+    let batch = "<NtryDtls><TxDtls><Amt Ccy='EUR'>1</Amt><RmtInf><Strd><CdtrRefInf><Ref><1><2></Ref></CdtrRefInf></Strd>\
+                 </RmtInf></TxDtls><TxDtls><AmtDtls><TxAmt><Amt Ccy='EUR'>2</Amt></TxAmt></AmtDtls></TxDtls></NtryDtls>";
+    let file =
+        camt(&[entry("3", "BOOK", batch), entry("4", "BOOK", batch), entry("5", "BOOK", "<RvslInd>true</RvslInd>")]);
+    assert_eq!(told(&file), ["2027-01-02 100 EUR  1", "2027-01-02 200 EUR  0", "2027-01-02 400 EUR  1", "1"]);
+}
+
+#[test]
+fn each_statement_of_a_file_has_its_currency() {
+    let file = ":20:1\n:60F:C270101EUR0,\n:61:2701011231C7,NTRF\n:86:/NAME/Bob/REMI/<1>\n<2>/EREF/1\n:62M:C270101EUR7,\n-\n\
+                :20:2\n:60M:C270101CHF0,\n:61:270103C8,10NTRF\n:86:<1>\n<2>\n:61:270230D1,NCHG\n:62F:C270101CHF7,10\n";
+    assert_eq!(told(file), ["2026-12-31 700 EUR Bob 1", "2027-01-03 810 CHF  1", "1"]);
+}
+
+#[test]
+fn money_that_has_left_is_no_credit_however_a_table_says_so() {
+    for file in [
+        "Datum,Naam / Omschrijving,Af Bij,Bedrag (EUR),Mededelingen\n20270102,Bob,Bij,\"7,00\",<1><2>\n20270102,X,Af,\"1,00\",",
+        "Date,Type,Name,Text,Amount\n2.1.27,Transfer,Bob,<1><2>,7\n2.1.27,Debit,X,,1",
+        "Date\tName\tDetails\tPaid out\tPaid in\n2/1/2027\tBob\t<1><2>\t\t7.00\n2/1/2027\tX\t\t1,000.00\t",
+        "Buchungstag;Valuta;Name;Text;Umsatz; \n2.1.27;2.1.27;Bob;<1><2>;7;H\n2.1.27;;X;;1;S\n2.1.27;;;Endsaldo;6;H",
+    ] {
+        assert_eq!(told(file), ["2027-01-02 700 EUR Bob 1", "1"], "{file}");
+    }
+}
+
+#[test]
+fn a_bad_file_is_refused_with_the_reason() {
+    for (file, why) in [
+        (String::new(), BadFile::Format),
+        ("PK\x03\x04\nDate,Amount,Text".into(), BadFile::Format),
+        ("%PDF-1.7".into(), BadFile::Format),
+        ("<!DOCTYPE a [<!ENTITY b 'c'>]><BkToCstmrStmt/>".into(), BadFile::Format),
+        (camt(&["<a b='/>'><!--</a>-->".repeat(50_000), "</a>".repeat(50_000)]), BadFile::Format),
+        (camt(&[entry("1,5", "BOOK", "")]), BadFile::Line(2)),
+        (":20:1\n:60F:C270101EUR0,\n:61:270101C7,NTRF\n:86:RF".into(), BadFile::Line(4)),
+        ("Date;Amount;Text\n2.1.27;12".into(), BadFile::Line(2)),
+        ("Date;Amount;Text\nJan 2 2027;12;a".into(), BadFile::Line(2)),
+        ("Date;Text\n".into(), BadFile::Column("amount")),
+        ("Date;Amount;Text\r\n\r\n2.1.27;1.230;a".into(), BadFile::Line(3)),
+        ("Date,Text,Amount\n2.1.27,a,12,50".into(), BadFile::Line(2)),
+        ("Date,Text,Amount\n01/24/2027,a,12".into(), BadFile::Line(2)),
+        (format!("Date;Amount;Text\n{}", "2.1.27;1;a\n".repeat(LINES_MAX + 1)), BadFile::TooLong),
+    ] {
+        assert_eq!(read(file.as_bytes(), EUR), Err(why), "{file:.80}");
+    }
+}
+
+#[test]
+fn a_cut_or_garbled_file_never_panics() {
+    for sample in samples().map(String::into_bytes) {
+        for at in 0..sample.len() {
+            let _ = read(&sample[..at], EUR);
+            for byte in *b"\xe4\n\"<?9-" {
+                let mut garbled = sample.clone();
+                garbled[at] = byte;
+                let _ = read(&garbled, EUR);
+            }
+        }
+    }
+}

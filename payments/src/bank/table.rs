@@ -1,0 +1,142 @@
+//! A table in a CSV file, whatever its encoding and delimiter, and whatever stands above its header.
+
+use super::statement::{BadFile, LINES_MAX};
+use csv::StringRecord;
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use vestibule_engine::Currency;
+
+/// The most records that may stand before the header.
+const PREAMBLE_LEN_MAX: usize = 50;
+
+/// The header of a table, and the records below it that are not blank.
+pub(super) struct Table {
+    pub(super) headings: Vec<Heading>,
+    pub(super) records: Vec<Record>,
+}
+
+/// What stands above a column.
+pub(super) struct Heading {
+    /// As [`plain`] gives it, without a currency or a remark in brackets.
+    name: String,
+    pub(super) currency: Option<Currency>,
+}
+
+/// A row of a table.
+pub(super) struct Record {
+    /// The line of the file on which it begins, from 1.
+    pub(super) line: usize,
+    cells: StringRecord,
+}
+
+impl Table {
+    /// The header is the first record with the most of the `known` names, and has at least two of them.
+    pub(super) fn read(text: &str, known: &[&[&str]]) -> Result<Self, BadFile> {
+        let is_known = |cell: &&str| {
+            let name = Heading::new(cell).name;
+            known.iter().any(|names| names.contains(&name.as_str()))
+        };
+        let (mut most, mut best) = (1, None);
+        for delimiter in *b";,\t" {
+            for (at, record) in records(text, delimiter).take(PREAMBLE_LEN_MAX + 1).enumerate() {
+                let count = record.cells().filter(is_known).count();
+                if count > most {
+                    (most, best) = (count, Some((delimiter, at)));
+                }
+            }
+        }
+        let (delimiter, at) = best.ok_or(BadFile::Format)?;
+        let mut rest = records(text, delimiter).skip(at);
+        let headings = rest.next().ok_or(BadFile::Format)?.cells().map(Heading::new).collect();
+        let records: Vec<_> = rest.filter(|it| it.cells().any(|cell| !cell.is_empty())).take(LINES_MAX + 1).collect();
+        if records.len() > LINES_MAX {
+            return Err(BadFile::TooLong);
+        }
+        Ok(Self { headings, records })
+    }
+
+    /// The column of the first of these names that the table has.
+    pub(super) fn column(&self, names: &[&str]) -> Option<usize> {
+        self.columns(names).first().copied()
+    }
+
+    /// A column for each of these names that the table has.
+    pub(super) fn columns(&self, names: &[&str]) -> Vec<usize> {
+        names.iter().filter_map(|name| self.headings.iter().position(|heading| heading.name == *name)).collect()
+    }
+
+    /// Whether a record has cells beyond the header. A delimiter in a text has then moved the cells after it.
+    pub(super) fn is_shifted(&self, record: &Record) -> bool {
+        record.cells().skip(self.headings.len()).any(|cell| !cell.is_empty())
+    }
+}
+
+impl Heading {
+    fn new(cell: &str) -> Self {
+        let (name, remark) = cell.split_once(['(', '[']).unwrap_or((cell, ""));
+        let name = name.trim();
+        match name.rsplit_once(' ').and_then(|(name, last)| Some((name, currency(last)?))) {
+            Some((name, currency)) => Self { name: plain(name.trim_end_matches(" in")), currency: Some(currency) },
+            None => Self { name: plain(name), currency: currency(remark.trim_end_matches([')', ']'])) },
+        }
+    }
+}
+
+impl Record {
+    /// Empty if there is no such column.
+    pub(super) fn cell(&self, column: impl Into<Option<usize>>) -> &str {
+        column.into().and_then(|at| self.cells.get(at)).map_or("", str::trim)
+    }
+
+    pub(super) fn cells(&self) -> impl Iterator<Item = &str> {
+        self.cells.iter().map(str::trim)
+    }
+}
+
+/// The text of a file, with `\n` for each line end.
+pub(super) fn decode(file: &[u8]) -> Result<String, BadFile> {
+    // ZIP (which XLSX is too), PDF, and the old format of spreadsheets.
+    if [&b"PK\x03\x04"[..], b"%PDF", b"\xd0\xcf\x11\xe0"].iter().any(|start| file.starts_with(start)) {
+        return Err(BadFile::Format);
+    }
+    let (encoding, bom_len) = Encoding::for_bom(file).unwrap_or_else(|| match file {
+        [_, 0, ..] => (UTF_16LE, 0),
+        [0, _, ..] => (UTF_16BE, 0),
+        _ if std::str::from_utf8(file).is_ok() => (UTF_8, 0),
+        _ => (WINDOWS_1252, 0),
+    });
+    Ok(encoding.decode_without_bom_handling(&file[bom_len..]).0.replace("\r\n", "\n").replace('\r', "\n"))
+}
+
+/// Only the letters and digits of a text, in lower case.
+pub(super) fn plain(text: &str) -> String {
+    text.chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase).collect()
+}
+
+/// The currency of a code in upper case, or of a symbol that only one currency has.
+pub(super) fn currency(text: &str) -> Option<Currency> {
+    match text {
+        "€" | "EURO" => Currency::new("EUR"),
+        "£" => Currency::new("GBP"),
+        _ => iso_currency::Currency::from_code(text).and_then(|_| Currency::new(text)),
+    }
+}
+
+/// A text for people: on one line, with single spaces, and at most `len_max` characters.
+pub(super) fn one_line(text: &str, len_max: usize) -> String {
+    let turns_direction = |it| matches!(it, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    let words = text.split(|it: char| it.is_whitespace() || it.is_control() || turns_direction(it));
+    let letters = words.filter(|word| !word.is_empty()).flat_map(|word| " ".chars().chain(word.chars()));
+    letters.skip(1).take(len_max).collect::<String>().trim_end().to_owned()
+}
+
+fn records(text: &str, delimiter: u8) -> impl Iterator<Item = Record> {
+    let bytes = text.as_bytes();
+    let reader = csv::ReaderBuilder::new().delimiter(delimiter).has_headers(false).flexible(true).from_reader(bytes);
+    // Reading cannot fail: the text is in memory and is UTF-8, and records may have any length.
+    reader.into_records().map_while(Result::ok).map(move |cells| {
+        // The position of a record is that of the empty lines before it.
+        let (line, at) = cells.position().map_or((1, 0), |it| (it.line() as usize, it.byte() as usize));
+        let empty = bytes.get(at..).unwrap_or_default().iter().take_while(|&&byte| byte == b'\n').count();
+        Record { line: line + empty, cells }
+    })
+}
