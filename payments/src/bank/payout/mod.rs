@@ -1,5 +1,10 @@
 //! The payout list of a provider, compared with our ledger line by line.
 
+mod list;
+mod matching;
+#[cfg(test)]
+mod tests;
+
 use super::statement::BadFile;
 use jiff::civil::Date;
 use vestibule_engine::{LedgerLine, Money};
@@ -17,9 +22,9 @@ pub struct Row {
     pub names: Vec<String>,
     /// Before fees. Above 0 if it came to the house.
     pub gross: Money,
-    /// What the provider has kept, in the same currency.
+    /// What the provider has kept. If it has converted the money, this is in the currency that it pays out.
     pub fee: Money,
-    /// Whether it is about the account and no order: a fee, a payout, a reserve.
+    /// Whether it is about the account and no order: a fee, a payout, a reserve. A row that is only a fee has a `gross` of 0.
     pub is_of_account: bool,
 }
 
@@ -47,11 +52,11 @@ pub struct Comparison {
 }
 
 /// Reads a payout list of Stripe or Mollie, as CSV.
-pub fn read(_file: &[u8]) -> Result<Vec<Row>, BadFile> {
-    Err(BadFile::Format)
+pub fn read(file: &[u8]) -> Result<Vec<Row>, BadFile> {
+    list::read(file)
 }
 
 /// Compares. No line of the ledger is used twice.
-pub fn compare(_rows: &[Row], _ledger: &[LedgerLine]) -> Comparison {
-    Comparison::default()
+pub fn compare(rows: &[Row], ledger: &[LedgerLine]) -> Comparison {
+    matching::compare(rows, ledger)
 }

@@ -1,0 +1,124 @@
+//! Pairs the rows of a payout list with the lines of the ledger.
+//!
+//! A *return* is any line but a payment: a refund or a dispute, in either direction. The rows are gone through several times,
+//! from the surest kind of match to the least sure, so that a weak match never takes the line of a better one.
+
+use super::{Comparison, Row, Verdict};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use vestibule_engine::{LedgerLine, Money, OrderId, TransactionKind};
+
+/// How a row can point at a line.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Key<'a> {
+    Return(&'a str),
+    Payment(&'a str),
+    ReturnOf(OrderId),
+    /// A return whose reference the ledger does not know.
+    UnnamedReturnOf(OrderId),
+    PaymentOf(OrderId),
+}
+
+/// What must agree besides.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Fit {
+    Amount(Money),
+    Sign(i64),
+}
+
+#[derive(Default)]
+struct Index<'a> {
+    lines: BTreeMap<(Key<'a>, Fit), VecDeque<usize>>,
+    /// The order of each line that has this name.
+    orders: BTreeMap<Key<'a>, OrderId>,
+    is_used: Vec<bool>,
+}
+
+pub(super) fn compare(rows: &[Row], ledger: &[LedgerLine]) -> Comparison {
+    let ids: Vec<String> = ledger.iter().map(|line| line.id.to_string()).collect();
+    let mut index = Index::new(ledger, &ids);
+    let keys: Vec<_> = rows.iter().map(|row| index.keys(row)).collect();
+    let mut verdicts: Vec<_> =
+        rows.iter().map(|row| if row.is_of_account { Verdict::OfAccount } else { Verdict::Unknown }).collect();
+    for (is_exact, rank) in [(true, 0), (true, 1), (false, 0), (false, 1)] {
+        for ((row, keys), verdict) in rows.iter().zip(&keys).zip(&mut verdicts) {
+            let fit = if is_exact { Fit::Amount(row.gross) } else { Fit::Sign(row.gross.amount.signum()) };
+            if *verdict == Verdict::Unknown
+                && let Some(at) = keys[rank].iter().find_map(|&key| index.take(key, fit))
+            {
+                *verdict = if is_exact { Verdict::Same(at) } else { Verdict::Differs(at) };
+            }
+        }
+    }
+    Comparison { verdicts, missing: missing(ledger, &index.is_used) }
+}
+
+impl<'a> Index<'a> {
+    fn new(ledger: &'a [LedgerLine], ids: &'a [String]) -> Self {
+        let mut index = Self { is_used: vec![false; ledger.len()], ..Self::default() };
+        for (at, (line, id)) in ledger.iter().zip(ids).enumerate() {
+            let is_payment = line.kind == TransactionKind::Payment;
+            let names = [id, &line.reference, &line.charge].into_iter().filter(|name| !name.is_empty());
+            let mut keys: Vec<_> =
+                names.map(|it| if is_payment { Key::Payment(it) } else { Key::Return(it) }).collect();
+            index.orders.extend(keys.iter().map(|&key| (key, line.order)));
+            keys.push(if is_payment { Key::PaymentOf(line.order) } else { Key::ReturnOf(line.order) });
+            if !is_payment && line.reference.is_empty() {
+                keys.push(Key::UnnamedReturnOf(line.order));
+            }
+            for key in keys {
+                for fit in [Fit::Amount(line.amount), Fit::Sign(line.amount.amount.signum())] {
+                    index.lines.entry((key, fit)).or_default().push_back(at);
+                }
+            }
+        }
+        index
+    }
+
+    /// The keys of the lines that a row names itself, and those of other lines of the same order.
+    fn keys(&self, row: &'a Row) -> [Vec<Key<'a>>; 2] {
+        let names = || row.names.iter().map(String::as_str);
+        let known = |key: fn(&'a str) -> Key<'a>| names().map(key).filter(|key| self.orders.contains_key(key));
+        let has = |prefixes: &[&str]| names().any(|name| prefixes.iter().any(|prefix| name.starts_with(prefix)));
+
+        // A row that names a return is that return, whatever else it names.
+        let returns: Vec<_> = known(Key::Return).collect();
+        if !returns.is_empty() {
+            return [returns, Vec::new()];
+        }
+        let payments: Vec<_> = known(Key::Payment).collect();
+        let by_payment = payments.iter().filter_map(|key| self.orders.get(key).copied());
+        let by_order = names().filter_map(|name| name.parse::<OrderId>().ok());
+        let label = row.label.to_lowercase();
+        let is_return = row.gross.amount < 0
+            || has(&["du_", "dp_"])
+            || ["refund", "dispute", "chargeback", "adjustment"].iter().any(|word| label.contains(word));
+        if has(&["re_", "pyr_", "chb_"]) {
+            // A return with another reference is another return, even if it has the same amount.
+            [Vec::new(), by_payment.chain(by_order).map(Key::UnnamedReturnOf).collect()]
+        } else if is_return {
+            [Vec::new(), by_payment.chain(by_order).map(Key::ReturnOf).collect()]
+        } else if !payments.is_empty() || has(&["pay_", "tr_"]) {
+            // Not by the id of the order: a second payment must not pass for the first.
+            let relatives = by_payment.map(Key::ReturnOf).collect();
+            [payments, relatives]
+        } else {
+            [Vec::new(), by_order.flat_map(|order| [Key::PaymentOf(order), Key::ReturnOf(order)]).collect()]
+        }
+    }
+
+    fn take(&mut self, key: Key<'a>, fit: Fit) -> Option<usize> {
+        let lines = self.lines.get_mut(&(key, fit))?;
+        let at = std::iter::from_fn(|| lines.pop_front()).find(|&at| !self.is_used[at])?;
+        self.is_used[at] = true;
+        Some(at)
+    }
+}
+
+fn missing(ledger: &[LedgerLine], is_used: &[bool]) -> Vec<usize> {
+    let used = || ledger.iter().zip(is_used).filter(|(_, is_used)| **is_used).map(|(line, _)| line);
+    let ways: BTreeSet<_> = used().map(|line| &line.way).collect();
+    let span = used().map(|line| line.at).min()..=used().map(|line| line.at).max();
+    let is_missing =
+        |&at: &usize| !is_used[at] && ways.contains(&ledger[at].way) && span.contains(&Some(ledger[at].at));
+    (0..ledger.len()).filter(is_missing).collect()
+}

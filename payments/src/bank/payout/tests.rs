@@ -1,0 +1,108 @@
+use super::Verdict::{Differs, OfAccount, Same, Unknown};
+use super::*;
+use vestibule_engine::TransactionKind::{self, Dispute, Payment, Refund};
+use vestibule_engine::{Currency, GroupId, OrderId, PaymentId, ShowtimeId, Timestamp};
+
+const REPORT: &str = "\
+balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,payment_intent_id
+txn_1,2027-01-02 10:00:00,eur,50.00,1.00,49.00,charge,ch_1,pi_0
+txn_2,2027-01-03 10:00:00,eur,-10.00,0.00,-10.00,refund,re_1,pi_0
+txn_3,2027-01-04 10:00:00,eur,10.00,0.00,10.00,refund_failure,re_1,pi_0
+txn_4,2027-01-04 10:00:00,eur,-2.00,0.00,-2.00,fee,,
+txn_5,2027-01-05 10:00:00,eur,-47.00,0.00,-47.00,payout,po_1,
+";
+
+/// The lines of one order, a millisecond apart. The charge of a payment is `pi_` and its index.
+fn ledger(lines: &[(TransactionKind, i64, &str)]) -> Vec<LedgerLine> {
+    let line = |(&(kind, amount, reference), at): (&(TransactionKind, i64, &str), u64)| LedgerLine {
+        at: Timestamp(at),
+        order: OrderId::new(GroupId(1), 1),
+        showtime: ShowtimeId::new(GroupId(1), 1),
+        id: format!("pay_{:013}", at + 1).parse::<PaymentId>().unwrap(),
+        kind,
+        amount: Money { amount, currency: Currency(*b"EUR") },
+        way: "card".into(),
+        reference: reference.into(),
+        charge: if kind == Payment { format!("pi_{at}") } else { String::new() },
+        memo: String::new(),
+    };
+    lines.iter().zip(0..).map(line).collect()
+}
+
+fn amounts(rows: &[Row]) -> Vec<String> {
+    rows.iter().map(|row| format!("{}, {}", row.gross, row.fee)).collect()
+}
+
+fn verdicts(rows: &str, ledger: &[LedgerLine]) -> Vec<Verdict> {
+    compare(&read(format!("Type,ID,Amount,Currency,Description\n{rows}").as_bytes()).unwrap(), ledger).verdicts
+}
+
+#[test]
+fn a_report_of_stripe_is_matched_and_what_it_lacks_is_told() {
+    let rows = read(REPORT.as_bytes()).unwrap();
+    assert_eq!((rows[0].line, rows[0].day, &*rows[0].label), (2, Some(jiff::civil::date(2027, 1, 2)), "charge ch_1"));
+    assert_eq!(rows[0].names, ["txn_1", "ch_1", "pi_0"]);
+    assert_eq!(amounts(&rows)[3], "0 EUR, 200 EUR");
+    let mut ledger = ledger(&[
+        (Payment, 5_000, "cs_1"),
+        (Refund, -1_000, "re_2"),
+        (Payment, 1, ""),
+        (Refund, -1_000, "re_1"),
+        (Refund, 1_000, "re_1"),
+        (Refund, -1, "re_3"),
+    ]);
+    ledger[2].way = "transfer".into();
+    let verdicts = vec![Same(0), Same(3), Same(4), OfAccount, OfAccount];
+    assert_eq!(compare(&rows, &ledger), Comparison { verdicts, missing: vec![1] });
+}
+
+#[test]
+fn a_fee_stays_in_the_currency_of_the_payout() {
+    let file = "Type,ID,Created,Description,Amount,Currency,Converted Amount,Fees,Net,Converted Currency\n\
+                Charge,ch_1,2027-01-02 10:00,,\"50,00\",chf,\"52,00\",\"1,50\",\"50,50\",eur";
+    assert_eq!(amounts(&read(file.as_bytes()).unwrap()), ["5000 CHF, 150 EUR"]);
+}
+
+#[test]
+fn a_settlement_of_mollie_has_its_fees_in_rows_of_their_own() {
+    let file = "Date,Payment method,Currency,Amount,Status,ID,Description,Settlement currency,Settlement amount\n\
+                2027-01-02,banktransfer,EUR,50.00,paidout,tr_1,Tickets,EUR,50.00\n\
+                2027-01-03,banktransfer,EUR,-10.00,refunded,tr_1,Tickets,EUR,-10.00\n\
+                2027-01-04,,EUR,-0.35,,,Withheld fees,EUR,-0.35";
+    let rows = read(file.as_bytes()).unwrap();
+    assert_eq!(amounts(&rows), ["5000 EUR, 0 EUR", "-1000 EUR, 0 EUR", "0 EUR, 35 EUR"]);
+    let ledger = ledger(&[(Payment, 5_000, "tr_1"), (Refund, -1_000, "re_1")]);
+    assert_eq!(compare(&rows, &ledger).verdicts, [Same(0), Same(1), OfAccount]);
+}
+
+#[test]
+fn equal_amounts_are_paired_first_and_no_line_twice() {
+    let ledger = ledger(&[(Payment, 5_000, "cs_1"), (Refund, -1_000, "re_1"), (Refund, -2_000, "re_2")]);
+    let rows = "Refund,txn_1,-9,eur,pi_0\nRefund,txn_2,-10,eur,pi_0\nRefund,txn_3,-10,eur,pi_0";
+    assert_eq!(verdicts(rows, &ledger), [Differs(2), Same(1), Unknown]);
+}
+
+#[test]
+fn a_row_does_not_pass_for_another_line_of_its_order() {
+    let ledger =
+        ledger(&[(Payment, 5_000, "cs_1"), (Dispute, 5_000, "du_1"), (Refund, -100, "re_1"), (Refund, -200, "re_2")]);
+    let second_payment = format!("Charge,ch_2,50,eur,{} pay_0000000000009", ledger[0].order);
+    assert_eq!(verdicts(&second_payment, &ledger), [Unknown]);
+    assert_eq!(verdicts("Adjustment,txn_1,50,eur,pi_0", &ledger), [Same(1)]);
+    assert_eq!(verdicts("Refund,re_1,-2,eur,pi_0\nRefund,re_9,-2,eur,pi_0", &ledger), [Differs(2), Unknown]);
+}
+
+#[test]
+fn other_files_are_refused_and_garbled_ones_never_panic() {
+    assert_eq!(read(b"Date,Amount,Description\n2027-01-02,5,a"), Err(BadFile::Format));
+    assert_eq!(read(b"Type,ID,Amount\n"), Err(BadFile::Column("currency")));
+    assert_eq!(read(b"Type,ID,Amount,Currency\nCharge,ch_1,five,eur"), Err(BadFile::Line(2)));
+    for at in 0..REPORT.len() {
+        let _ = read(&REPORT.as_bytes()[..at]);
+        for byte in *b"\xe4\n\",-" {
+            let mut garbled = REPORT.as_bytes().to_vec();
+            garbled[at] = byte;
+            let _ = read(&garbled);
+        }
+    }
+}
