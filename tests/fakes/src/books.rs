@@ -1,0 +1,274 @@
+//! The payments of an account, with their refunds and disputes. Amounts are in the minor units of ISO 4217.
+//!
+//! ```text
+//!   Open ──▶ Paid ◀── Pending ──▶ Failed
+//!     ├─────────────────▲           ▲
+//!     ├─────────────────────────────┘  only at Mollie
+//!     └────▶ Expired, Canceled
+//! ```
+
+use crate::{Service, stripe, text};
+use aws_lc_rs::digest;
+use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// What becomes of a new refund. The answer to the call that makes it already says so.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum RefundFate {
+    /// The buyer has the money.
+    Arrives,
+    /// It is pending.
+    Hangs,
+    /// The house keeps the money.
+    Fails,
+}
+
+pub(crate) struct Books {
+    pub(crate) service: Service,
+    pub(crate) base: String,
+    pub(crate) key: String,
+    pub(crate) secret: String,
+    /// The time of day, in milliseconds.
+    pub(crate) now: u64,
+    pub(crate) payments: Vec<Payment>,
+    pub(crate) fate: RefundFate,
+    /// The bodies of the notices that nobody has taken yet.
+    pub(crate) notices: Vec<Vec<u8>>,
+    /// The index of each payment, by its id and by that of its intent.
+    names: BTreeMap<String, usize>,
+    expiries: BTreeSet<(u64, usize)>,
+    seed: String,
+    ids_made: u64,
+}
+
+#[derive(Default)]
+pub(crate) struct Payment {
+    pub(crate) id: String,
+    /// Stripe's payment intent and charge. Its answers have them only once the buyer has tried to pay.
+    pub(crate) intent: String,
+    pub(crate) charge: String,
+    pub(crate) was_tried: bool,
+    pub(crate) stage: Stage,
+    pub(crate) amount: i64,
+    /// In upper case.
+    pub(crate) currency: String,
+    /// What the buyer reads.
+    pub(crate) title: String,
+    /// What the payout list shows.
+    pub(crate) description: String,
+    pub(crate) success_url: String,
+    pub(crate) cancel_url: String,
+    pub(crate) notice_url: Option<String>,
+    pub(crate) is_cancelable: bool,
+    /// Fields that are only given back in answers.
+    pub(crate) echo: Value,
+    pub(crate) created_at: u64,
+    pub(crate) expires_at: u64,
+    pub(crate) changed_at: u64,
+    pub(crate) refunds: Vec<Outflow>,
+    pub(crate) disputes: Vec<Outflow>,
+}
+
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Stage {
+    #[default]
+    Open,
+    Pending,
+    Paid,
+    Failed,
+    Expired,
+    Canceled,
+}
+
+/// A refund or a dispute.
+pub(crate) struct Outflow {
+    pub(crate) id: String,
+    pub(crate) amount: i64,
+    pub(crate) flow: Flow,
+    pub(crate) description: String,
+    pub(crate) metadata: Value,
+    pub(crate) created_at: u64,
+    /// When the money came back to the house, if it had left.
+    pub(crate) undone_at: Option<u64>,
+}
+
+/// Where the money of an outflow is. A dispute that was won is `Undone`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Flow {
+    Pending,
+    Gone,
+    Undone,
+}
+
+impl Books {
+    /// The key and the secret follow from the number of the account. Ids follow from the time too.
+    pub(crate) fn new(service: Service, base: &str, account: u64, now: u64) -> Self {
+        let start = if service == Service::Stripe { "sk_live" } else { "live" };
+        Self {
+            service,
+            base: base.trim_end_matches('/').to_owned(),
+            key: format!("{start}_fake{account}"),
+            secret: format!("whsec_fake{account}"),
+            now,
+            payments: Vec::new(),
+            fate: RefundFate::Arrives,
+            notices: Vec::new(),
+            names: BTreeMap::new(),
+            expiries: BTreeSet::new(),
+            seed: format!("{account} {now}"),
+            ids_made: 0,
+        }
+    }
+
+    /// Sets the time, and expires what is due.
+    pub(crate) fn advance(&mut self, now: u64) {
+        self.now = now;
+        while let Some(&(_, index)) = self.expiries.first().filter(|(at, _)| *at <= now) {
+            self.expiries.pop_first();
+            if self.payments[index].stage == Stage::Open {
+                self.enter(index, Stage::Expired);
+            }
+        }
+    }
+
+    pub(crate) fn new_id(&mut self, prefix: &str, len: usize) -> String {
+        self.ids_made += 1;
+        let hash = digest::digest(&digest::SHA256, format!("{} {}", self.seed, self.ids_made).as_bytes());
+        format!("{prefix}_{}", &text::hex(hash.as_ref())[..len])
+    }
+
+    /// The index of the payment that has this name, if the name is of the wanted kind.
+    pub(crate) fn find(&self, prefix: &str, name: &str) -> Option<usize> {
+        self.names.get(name).copied().filter(|_| name.starts_with(prefix))
+    }
+
+    /// Gives a new payment its ids, and returns its index.
+    pub(crate) fn open(&mut self, mut payment: Payment) -> usize {
+        let index = self.payments.len();
+        if self.service == Service::Stripe {
+            payment.id = self.new_id("cs_live", 58);
+            (payment.intent, payment.charge) = (self.new_id("pi", 24), self.new_id("ch", 24));
+            self.names.insert(payment.intent.clone(), index);
+        } else {
+            payment.id = self.new_id("tr", 21);
+        }
+        payment.created_at = self.now;
+        self.names.insert(payment.id.clone(), index);
+        self.expiries.insert((payment.expires_at, index));
+        self.payments.push(payment);
+        index
+    }
+
+    pub(crate) fn page_url(&self, payment: &Payment) -> String {
+        let url = format!("{}/pay/{}", self.base, payment.id);
+        // Stripe's fragment is several hundred characters long, and has escapes.
+        if self.service == Service::Stripe {
+            format!("{url}#fid{}", "kdWxOYHwnPyd1blpxYHZxWjA0%2F".repeat(16))
+        } else {
+            url
+        }
+    }
+
+    /// Moves a payment to another stage, and tells.
+    pub(crate) fn enter(&mut self, index: usize, stage: Stage) {
+        let payment = &mut self.payments[index];
+        let before = std::mem::replace(&mut payment.stage, stage);
+        payment.changed_at = self.now;
+        payment.was_tried |= matches!(stage, Stage::Pending | Stage::Paid);
+        let kind = match (before, stage) {
+            (_, Stage::Pending) if self.service == Service::Mollie => return,
+            (Stage::Pending, Stage::Paid) => "checkout.session.async_payment_succeeded",
+            (_, Stage::Failed) => "checkout.session.async_payment_failed",
+            (_, Stage::Expired | Stage::Canceled) => "checkout.session.expired",
+            _ => "checkout.session.completed",
+        };
+        self.tell(index, kind, |books, payment| stripe::objects::session(books, payment, false));
+    }
+
+    /// Makes a refund that has been checked, and returns its place among those of the payment.
+    pub(crate) fn refund(&mut self, index: usize, amount: i64, fate: RefundFate, about: (String, Value)) -> usize {
+        let flow = match fate {
+            RefundFate::Arrives => Flow::Gone,
+            RefundFate::Hangs => Flow::Pending,
+            RefundFate::Fails => Flow::Undone,
+        };
+        let (id, (description, metadata)) = (self.new_id("re", 24), about);
+        let refunds = &mut self.payments[index].refunds;
+        let place = refunds.len();
+        refunds.push(Outflow { id, amount, flow, description, metadata, created_at: self.now, undone_at: None });
+        if self.service == Service::Stripe || flow != Flow::Pending {
+            self.tell(index, "refund.created", |_, of| stripe::objects::refund(of, &of.refunds[place]));
+        }
+        place
+    }
+
+    /// Moves all refunds that are at `from`, and tells.
+    pub(crate) fn move_refunds(&mut self, from: Flow, to: Flow) {
+        let kind = if to == Flow::Undone { "refund.failed" } else { "refund.updated" };
+        for index in 0..self.payments.len() {
+            for place in 0..self.payments[index].refunds.len() {
+                if self.payments[index].refunds[place].shift(from, to, self.now) {
+                    self.tell(index, kind, |_, of| stripe::objects::refund(of, &of.refunds[place]));
+                }
+            }
+        }
+    }
+
+    /// The buyer's bank takes back all that is left of a payment.
+    pub(crate) fn dispute(&mut self, index: usize) {
+        let id = self.new_id(if self.service == Service::Stripe { "du" } else { "chb" }, 24);
+        let payment = &mut self.payments[index];
+        let (place, amount, description) = (payment.disputes.len(), payment.left(), payment.description.clone());
+        let (flow, metadata, created_at) = (Flow::Pending, Value::Null, self.now);
+        payment.disputes.push(Outflow { id, amount, flow, description, metadata, created_at, undone_at: None });
+        self.tell(index, "charge.dispute.created", |_, of| stripe::objects::dispute(of, &of.disputes[place]));
+    }
+
+    pub(crate) fn end_disputes(&mut self, index: usize, to: Flow) {
+        for place in 0..self.payments[index].disputes.len() {
+            let has_ended = self.payments[index].disputes[place].shift(Flow::Pending, to, self.now);
+            // At Mollie a chargeback stands unless it is reversed, so losing changes nothing there.
+            if has_ended && (self.service == Service::Stripe || to == Flow::Undone) {
+                self.tell(index, "charge.dispute.closed", |_, of| stripe::objects::dispute(of, &of.disputes[place]));
+            }
+        }
+    }
+
+    /// Queues a notice. Stripe's has a kind, and the object as it is now. Mollie's has only the id of the payment.
+    fn tell(&mut self, index: usize, kind: &str, object: impl FnOnce(&Self, &Payment) -> Value) {
+        let id = self.new_id("evt", 24);
+        let payment = &self.payments[index];
+        let body = match self.service {
+            Service::Stripe => format!("{:#}", stripe::objects::event(&id, kind, self.now, &object(self, payment))),
+            Service::Mollie if payment.notice_url.is_some() => format!("id={}", payment.id),
+            Service::Mollie => return,
+        };
+        self.notices.push(body.into_bytes());
+    }
+}
+
+impl Payment {
+    pub(crate) fn taken(&self) -> i64 {
+        if self.stage == Stage::Paid { self.amount } else { 0 }
+    }
+
+    /// What the house still has of it, before fees.
+    pub(crate) fn left(&self) -> i64 {
+        self.taken() - standing(&self.refunds) - standing(&self.disputes)
+    }
+}
+
+impl Outflow {
+    fn shift(&mut self, from: Flow, to: Flow, now: u64) -> bool {
+        let moves = self.flow == from;
+        if moves {
+            (self.flow, self.undone_at) = (to, (to == Flow::Undone).then_some(now));
+        }
+        moves
+    }
+}
+
+/// The sum of those whose money the house does not have.
+pub(crate) fn standing(outflows: &[Outflow]) -> i64 {
+    outflows.iter().filter(|it| it.flow != Flow::Undone).map(|it| it.amount).sum()
+}

@@ -1,0 +1,32 @@
+//! The limits of an account: 100 calls in any second, and 25 to one endpoint.
+//!
+//! They go by tokio's clock, so that a test may stop the time of day or jump in it.
+
+use std::collections::VecDeque;
+use std::time::Duration;
+use tokio::time::Instant;
+
+const IN_ALL: usize = 100;
+const EACH_ENDPOINT: usize = 25;
+
+#[derive(Default)]
+pub(crate) struct Limits {
+    last_second: VecDeque<(Instant, String)>,
+    pub(crate) refused: u64,
+}
+
+impl Limits {
+    /// Counts a call, and says whether it may pass.
+    pub(crate) fn admit(&mut self, endpoint: &str) -> bool {
+        let now = Instant::now();
+        self.last_second.retain(|(at, _)| now - *at < Duration::from_secs(1));
+        let here = self.last_second.iter().filter(|(_, other)| other == endpoint).count();
+        let passes = self.last_second.len() < IN_ALL && here < EACH_ENDPOINT;
+        if passes {
+            self.last_second.push_back((now, endpoint.to_owned()));
+        } else {
+            self.refused += 1;
+        }
+        passes
+    }
+}

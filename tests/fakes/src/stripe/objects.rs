@@ -1,0 +1,116 @@
+//! Stripe's objects, as JSON.
+
+use crate::books::{Books, Flow, Outflow, Payment, Stage};
+use crate::door::Refusal;
+use serde_json::{Value, json};
+
+pub(crate) fn session(books: &Books, payment: &Payment, expands_intent: bool) -> Value {
+    let status = match payment.stage {
+        Stage::Open => "open",
+        Stage::Pending | Stage::Paid | Stage::Failed => "complete",
+        Stage::Expired | Stage::Canceled => "expired",
+    };
+    let intent = || if expands_intent { intent(payment) } else { json!(payment.intent) };
+    json!({
+        "id": payment.id,
+        "object": "checkout.session",
+        "livemode": true,
+        "mode": "payment",
+        "status": status,
+        "payment_status": if payment.stage == Stage::Paid { "paid" } else { "unpaid" },
+        "payment_intent": payment.was_tried.then(intent),
+        "amount_total": counted(payment, payment.amount),
+        "currency": payment.currency.to_lowercase(),
+        "url": (payment.stage == Stage::Open).then(|| books.page_url(payment)),
+        "success_url": payment.success_url,
+        "cancel_url": payment.cancel_url,
+        "client_reference_id": payment.echo["client_reference_id"],
+        "customer_email": payment.echo["customer_email"],
+        "locale": payment.echo["locale"],
+        "metadata": payment.echo["metadata"],
+        "created": payment.created_at / 1_000,
+        "expires_at": payment.expires_at / 1_000,
+    })
+}
+
+pub(crate) fn refund(of: &Payment, refund: &Outflow) -> Value {
+    let status = match refund.flow {
+        Flow::Pending => "pending",
+        Flow::Gone => "succeeded",
+        Flow::Undone => "failed",
+    };
+    outflow("refund", status, of, refund)
+}
+
+pub(crate) fn dispute(of: &Payment, dispute: &Outflow) -> Value {
+    let status = match dispute.flow {
+        Flow::Pending => "needs_response",
+        Flow::Gone => "lost",
+        Flow::Undone => "won",
+    };
+    outflow("dispute", status, of, dispute)
+}
+
+pub(crate) fn event(id: &str, kind: &str, at_millis: u64, object: &Value) -> Value {
+    json!({
+        "id": id,
+        "object": "event",
+        "api_version": super::VERSION,
+        "created": at_millis / 1_000,
+        "livemode": true,
+        "type": kind,
+        "data": {"object": object},
+    })
+}
+
+pub(crate) fn error(refusal: &Refusal) -> Value {
+    let (kind, code) = match (refusal.status, refusal.code) {
+        (500.., code) => ("api_error", code),
+        (_, "idempotency_error") => ("idempotency_error", ""),
+        (_, code) => ("invalid_request_error", code),
+    };
+    json!({"error": {"type": kind, "code": Some(code).filter(|code| !code.is_empty()), "message": refusal.message}})
+}
+
+fn intent(payment: &Payment) -> Value {
+    let status = match payment.stage {
+        Stage::Open | Stage::Failed => "requires_payment_method",
+        Stage::Pending => "processing",
+        Stage::Paid => "succeeded",
+        Stage::Expired | Stage::Canceled => "canceled",
+    };
+    json!({
+        "id": payment.intent,
+        "object": "payment_intent",
+        "status": status,
+        "amount": counted(payment, payment.amount),
+        "amount_received": counted(payment, payment.taken()),
+        "currency": payment.currency.to_lowercase(),
+        "description": payment.description,
+        "latest_charge": payment.charge,
+        "metadata": payment.echo["intent_metadata"],
+    })
+}
+
+fn outflow(object: &str, status: &str, of: &Payment, outflow: &Outflow) -> Value {
+    json!({
+        "id": outflow.id,
+        "object": object,
+        "status": status,
+        "amount": counted(of, outflow.amount),
+        "currency": of.currency.to_lowercase(),
+        "charge": of.charge,
+        "payment_intent": of.intent,
+        "metadata": outflow.metadata.as_object().cloned().unwrap_or_default(),
+        "created": outflow.created_at / 1_000,
+    })
+}
+
+/// An amount as Stripe counts it, from minor units of ISO 4217.
+fn counted(of: &Payment, amount: i64) -> i64 {
+    match &*of.currency {
+        "ISK" | "UGX" => amount * 100,
+        "MGA" => amount / 100,
+        _ => amount,
+    }
+}

@@ -1,0 +1,419 @@
+//! Our adapters, against the fakes of both services.
+
+use futures::future::join_all;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::{Instant, sleep};
+use vestibule_engine::{Currency, Money, OrderId, PaymentId, Timestamp};
+use vestibule_fakes::{Fake, RefundFate, Sent, Service, Trouble};
+use vestibule_payments::{
+    BadNotice, Begin, Begun, Cancel, Cause, Notice, Payment, Provider, ProviderError, Repay, ReturnState, Status,
+    Transport, settings,
+};
+
+const START_MILLIS: u64 = 1_798_000_000_000;
+const MINUTE: Duration = Duration::from_secs(60);
+const HOUR: Duration = Duration::from_secs(3_600);
+
+/// A fake, and the adapter of one gateway.
+struct Rig {
+    service: Service,
+    fake: Fake,
+    provider: Arc<dyn Provider>,
+    start: Instant,
+}
+
+fn both() -> impl Iterator<Item = Rig> {
+    [Service::Stripe, Service::Mollie].into_iter().map(Rig::new)
+}
+
+fn adapter(fake: &Fake, text: &str) -> Arc<dyn Provider> {
+    let transport: Arc<dyn Transport> = Arc::new(fake.clone());
+    Arc::clone(&settings::read(text, &transport).expect("settings").named("main").expect("account").provider)
+}
+
+fn euros(amount: i64) -> Money {
+    Money { amount, currency: Currency(*b"EUR") }
+}
+
+fn repay(id: u64, amount: i64, of: &Payment) -> Repay {
+    Repay { id: PaymentId(1_000_000 + id), amount: euros(amount), of: of.clone(), payments: vec![of.id] }
+}
+
+impl Rig {
+    fn new(service: Service) -> Self {
+        let start = Instant::now();
+        let fake = Fake::new(service, "https://pay.example", move || START_MILLIS + start.elapsed().as_millis() as u64);
+        Self { service, provider: adapter(&fake, &fake.settings("main")), fake, start }
+    }
+
+    fn now(&self) -> Timestamp {
+        Timestamp(START_MILLIS + self.start.elapsed().as_millis() as u64)
+    }
+
+    fn key_life(&self) -> Duration {
+        if self.service == Service::Stripe { 24 * HOUR } else { HOUR }
+    }
+
+    fn wish(&self, id: u64) -> Begin {
+        Begin {
+            order: OrderId(id),
+            payment: PaymentId(id),
+            begun_at: self.now(),
+            amount: euros(5_000),
+            token: None,
+            title: "Così fan tutte, \"A&B\"".to_owned(),
+            email: "ada+opera@example.org".to_owned(),
+            return_url: "https://tickets.example/back?a=1&b=2".to_owned(),
+            notice_url: "https://tickets.example/notices".to_owned(),
+        }
+    }
+
+    async fn begin(&self, wish: &Begin) -> Payment {
+        let begun = self.provider.begin(wish).await;
+        let Ok(Begun::Away { reference, url }) = begun else { panic!("{:?}: {begun:?}", self.service) };
+        assert_eq!(url, self.fake.url_of(&reference));
+        Payment { order: wish.order, id: wish.payment, amount: wish.amount, reference, charge: String::new() }
+    }
+
+    async fn open(&self, id: u64) -> Payment {
+        self.begin(&self.wish(id)).await
+    }
+
+    /// A payment of 50 euros whose notices are taken.
+    async fn paid(&self, id: u64) -> Payment {
+        let payment = self.open(id).await;
+        assert!(self.fake.pay(&payment.reference));
+        let Status::Paid { charge, .. } = self.status(&payment).await else { panic!("it is not paid") };
+        self.fake.take_notices();
+        Payment { charge, ..payment }
+    }
+
+    async fn status(&self, payment: &Payment) -> Status {
+        self.provider.status(payment).await.expect("status")
+    }
+
+    async fn refund(&self, id: u64, amount: i64, of: &Payment) -> Result<ReturnState, ProviderError> {
+        self.provider.refund(&repay(id, amount, of)).await.map(|made| made.state)
+    }
+
+    /// The smallest first.
+    async fn returns(&self, payment: &Payment) -> Vec<(i64, Cause, ReturnState)> {
+        let mut all = self.provider.returns(payment).await.expect("returns");
+        all.sort_by_key(|it| it.amount);
+        all.into_iter().map(|it| (it.amount.amount, it.cause, it.state)).collect()
+    }
+
+    fn read(&self, sent: &Sent) -> Result<Option<Notice>, BadNotice> {
+        let headers: Vec<_> = sent.headers.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+        self.provider.notice(&headers, &sent.body, self.now())
+    }
+
+    /// Checks that there are new notices, and that all are about this payment.
+    fn is_told(&self, payment: &Payment, of_returns: bool) {
+        let all = self.fake.take_notices();
+        assert!(!all.is_empty(), "{:?}", self.service);
+        for sent in all {
+            let notice = self.read(&sent).expect("signed").expect("about a payment");
+            assert!([&payment.reference, &payment.charge].contains(&&notice.reference));
+            assert!(notice.of_returns || !of_returns);
+        }
+    }
+
+    fn two_gateways(&self) -> [Arc<dyn Provider>; 2] {
+        [(); 2].map(|()| adapter(&self.fake, &format!("gateways = 2\n{}", self.fake.settings("main"))))
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_buyer_pays() {
+    for rig in both() {
+        let can = rig.provider.abilities();
+        assert!(can.has_page && can.refunds && !can.is_test);
+        let payment = rig.open(1).await;
+        assert_eq!(rig.fake.url_of(&payment.reference).contains('#'), rig.service == Service::Stripe);
+        assert_eq!(rig.fake.return_url_of(&rig.fake.last_payment()), rig.wish(1).return_url);
+        assert_eq!(rig.status(&payment).await, Status::Open);
+        assert!(rig.fake.pay(&payment.reference) && !rig.fake.pay(&payment.reference));
+        rig.is_told(&payment, false);
+        assert!(matches!(rig.status(&payment).await, Status::Paid { amount, .. } if amount == euros(5_000)));
+        assert_eq!(rig.provider.cancel(&payment).await, Ok(Cancel::TooLate));
+        assert_eq!((rig.fake.taken(), rig.fake.kept()), (5_000, 5_000));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_card_is_declined_or_a_bank_answers_later() {
+    for rig in both() {
+        let payment = rig.open(1).await;
+        assert!(rig.fake.decline(&payment.reference));
+        let wanted = if rig.service == Service::Stripe { Status::Open } else { Status::Failed };
+        assert_eq!(rig.status(&payment).await, wanted);
+        for (id, succeeds) in [(2, true), (3, false)] {
+            let payment = rig.open(id).await;
+            assert!(rig.fake.pay_later(&payment.reference));
+            assert_eq!(rig.provider.cancel(&payment).await, Ok(Cancel::TooLate));
+            sleep(48 * HOUR).await;
+            assert_eq!(rig.status(&payment).await, Status::Pending);
+            rig.fake.take_notices();
+            rig.fake.settle(&payment.reference, succeeds);
+            rig.is_told(&payment, false);
+            let status = rig.status(&payment).await;
+            assert!(if succeeds { matches!(status, Status::Paid { .. }) } else { status == Status::Failed });
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_payment_is_cancelled_or_expires() {
+    for rig in both() {
+        let (cancelled, left) = (rig.open(1).await, rig.open(2).await);
+        let is_stripe = rig.service == Service::Stripe;
+        assert_eq!(
+            rig.provider.cancel(&cancelled).await,
+            Ok(if is_stripe { Cancel::Canceled } else { Cancel::TooLate })
+        );
+        assert_eq!(rig.fake.pay(&cancelled.reference), !is_stripe);
+        rig.is_told(&cancelled, false);
+        sleep(14 * MINUTE).await;
+        assert!(rig.fake.is_open(&left.reference));
+        sleep(if is_stripe { HOUR } else { MINUTE }).await;
+        rig.is_told(&left, false);
+        assert_eq!(rig.status(&left).await, Status::Expired);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn amounts_arrive_as_they_are_meant() {
+    for rig in both() {
+        for (id, code) in [(1, b"JPY"), (2, b"ISK"), (3, b"CHF")] {
+            let money = Money { amount: 700, currency: Currency(*code) };
+            let payment = rig.begin(&Begin { amount: money, ..rig.wish(id) }).await;
+            rig.fake.pay(&payment.reference);
+            assert!(matches!(rig.status(&payment).await, Status::Paid { amount, .. } if amount == money));
+        }
+        assert_eq!(rig.fake.taken(), 2_100);
+        let (payment, other) = (rig.open(4).await, Money { amount: 123, currency: Currency(*b"USD") });
+        rig.fake.pay_other(&payment.reference, 123, "USD");
+        assert!(matches!(rig.status(&payment).await, Status::Paid { amount, .. } if amount == other));
+        let nothing = rig.provider.begin(&Begin { amount: euros(0), ..rig.wish(5) }).await;
+        assert!(matches!(nothing, Err(ProviderError::BadAmount(_) | ProviderError::Refused(_))));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_address_that_the_engine_takes_does_not_keep_the_buyer_from_paying() {
+    for rig in both() {
+        rig.begin(&Begin { email: "ada@example".to_owned(), ..rig.wish(1) }).await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_wrong_key_or_version_is_refused() {
+    for rig in both() {
+        let other = adapter(&rig.fake, &Rig::new(rig.service).fake.settings("main"));
+        assert!(matches!(other.begin(&rig.wish(1)).await, Err(ProviderError::BadKey(_))));
+    }
+    let rig = Rig::new(Service::Stripe);
+    let other = adapter(&rig.fake, &format!("{}version = '2020-01-01'", rig.fake.settings("main")));
+    assert!(matches!(other.begin(&rig.wish(1)).await, Err(ProviderError::Refused(_))));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_notice_of_stripe_that_is_old_changed_or_of_another_account_is_refused() {
+    let rig = Rig::new(Service::Stripe);
+    rig.fake.pay(&rig.open(1).await.reference);
+    let sent = rig.fake.take_notices().remove(0);
+    assert_eq!(Rig::new(Service::Stripe).read(&sent), Err(BadNotice::Forged));
+    assert_eq!(rig.read(&Sent { body: b"{}".to_vec(), ..sent.clone() }), Err(BadNotice::Forged));
+    sleep(6 * MINUTE).await;
+    assert_eq!(rig.read(&sent), Err(BadNotice::Old));
+    assert!(matches!(rig.read(&rig.fake.signed(&sent.body, rig.now().0)), Ok(Some(_))));
+}
+
+#[tokio::test(start_paused = true)]
+async fn keys_are_replayed_compared_and_forgotten() {
+    for rig in both() {
+        let wish = rig.wish(1);
+        let first = rig.begin(&wish).await;
+        sleep(10 * MINUTE).await;
+        assert_eq!(rig.begin(&wish).await, first);
+        let other = rig.provider.begin(&Begin { amount: euros(6_000), ..wish }).await;
+        assert!(matches!(other, Err(ProviderError::Refused(_))));
+
+        let payment = rig.paid(2).await;
+        for (pause, count) in [(MINUTE, 1), (rig.key_life() - MINUTE, 1), (MINUTE, 2)] {
+            sleep(pause).await;
+            assert_eq!((rig.refund(1, 1_000, &payment).await, rig.fake.refund_count()), (Ok(ReturnState::Done), count));
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn short_trouble_is_not_noticed_and_nothing_is_done_twice() {
+    let statuses = [409, 429, 500, 503].map(Trouble::Status);
+    for trouble in [Trouble::Down, Trouble::LosesAnswer, Trouble::Slow(MINUTE)].into_iter().chain(statuses) {
+        for rig in both() {
+            rig.fake.trouble(trouble, 2);
+            rig.fake.trouble_of_refunds(trouble, 2);
+            let payment = rig.paid(1).await;
+            assert_eq!(rig.refund(1, 1_000, &payment).await, Ok(ReturnState::Done), "{trouble:?}");
+            assert_eq!((rig.fake.payments().len(), rig.fake.kept(), rig.fake.limited()), (1, 4_000, 0), "{trouble:?}");
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn long_trouble_is_an_error_and_the_same_call_works_afterwards() {
+    for (trouble, made) in [(Trouble::Down, 0), (Trouble::LosesAnswer, 1), (Trouble::Status(429), 0)] {
+        for rig in both() {
+            let wish = rig.wish(1);
+            rig.fake.trouble(trouble, u32::MAX);
+            let error = rig.provider.begin(&wish).await.unwrap_err();
+            let is_busy = trouble == Trouble::Status(429);
+            assert!(if is_busy { error == ProviderError::Busy } else { matches!(error, ProviderError::NoAnswer(_)) });
+            assert_eq!((rig.fake.payments().len(), rig.fake.calls()), (made, 4));
+            sleep(10 * MINUTE).await;
+            rig.fake.recover();
+            assert_eq!([rig.begin(&wish).await.reference], *rig.fake.payments());
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_stored_500_is_replayed_until_the_key_is_forgotten() {
+    for rig in both() {
+        let payment = rig.paid(1).await;
+        rig.fake.trouble_of_refunds(Trouble::Stored500, 1);
+        for _ in 0..2 {
+            assert!(matches!(rig.refund(1, 1_000, &payment).await, Err(ProviderError::NoAnswer(_))));
+        }
+        assert_eq!(rig.returns(&payment).await, []);
+        sleep(rig.key_life()).await;
+        assert_eq!(rig.refund(1, 1_000, &payment).await, Ok(ReturnState::Done));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_key_is_in_use_while_its_answer_is_late() {
+    for rig in both() {
+        let wish = rig.wish(1);
+        rig.fake.trouble(Trouble::Slow(MINUTE), 1);
+        let (first, second) = tokio::join!(rig.begin(&wish), async {
+            sleep(MINUTE / 2).await;
+            rig.provider.begin(&wish).await
+        });
+        assert!(matches!(second, Err(ProviderError::NoAnswer(reason)) if reason.starts_with("409")));
+        assert_eq!(rig.begin(&wish).await, first);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn refunds_hang_arrive_bounce_and_fail() {
+    for rig in both() {
+        let payment = rig.paid(1).await;
+        let ours = |state| [(1_000, Cause::Refund(repay(1, 0, &payment).id), state)];
+        rig.fake.next_refunds(RefundFate::Hangs);
+        assert_eq!((rig.refund(1, 1_000, &payment).await, rig.fake.kept()), (Ok(ReturnState::Pending), 4_000));
+        assert!(matches!(rig.refund(2, 4_001, &payment).await, Err(ProviderError::Refused(_))));
+        rig.fake.end_refunds(true);
+        rig.is_told(&payment, true);
+        assert_eq!(rig.returns(&payment).await, ours(ReturnState::Done));
+        rig.fake.bounce_refunds();
+        rig.is_told(&payment, true);
+        assert_eq!(rig.returns(&payment).await, ours(ReturnState::Failed));
+        rig.fake.next_refunds(RefundFate::Fails);
+        assert_eq!((rig.refund(3, 5_000, &payment).await, rig.fake.kept()), (Ok(ReturnState::Failed), 5_000));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn at_mollie_a_second_refund_of_the_same_amount_waits_an_hour() {
+    let rig = Rig::new(Service::Mollie);
+    let payment = rig.paid(1).await;
+    assert_eq!(rig.refund(1, 1_000, &payment).await, Ok(ReturnState::Done));
+    assert!(matches!(rig.refund(2, 1_000, &payment).await, Err(ProviderError::NoAnswer(_) | ProviderError::Busy)));
+    sleep(HOUR).await;
+    assert_eq!((rig.refund(2, 1_000, &payment).await, rig.fake.kept()), (Ok(ReturnState::Done), 3_000));
+}
+
+#[tokio::test(start_paused = true)]
+async fn disputes_are_won_and_lost() {
+    for (won, state, kept) in [(true, ReturnState::Failed, 5_000), (false, ReturnState::Done, 0)] {
+        for rig in both() {
+            let payment = rig.paid(1).await;
+            rig.fake.dispute(&payment.reference);
+            rig.is_told(&payment, true);
+            let at_first = if rig.service == Service::Stripe { ReturnState::Pending } else { ReturnState::Done };
+            assert_eq!(rig.returns(&payment).await, [(5_000, Cause::Dispute, at_first)]);
+            assert!(matches!(rig.refund(1, 1_000, &payment).await, Err(ProviderError::Refused(_))));
+            rig.fake.end_dispute(&payment.reference, won);
+            assert_eq!((rig.returns(&payment).await, rig.fake.kept()), (vec![(5_000, Cause::Dispute, state)], kept));
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn all_pages_of_a_list_are_read() {
+    for rig in both() {
+        let (payment, other) = (rig.paid(1).await, rig.paid(2).await);
+        (1..=60).for_each(|amount| rig.fake.refund_outside(&payment.reference, amount));
+        rig.is_told(&payment, true);
+        rig.fake.refund_outside(&other.reference, 99);
+        let wanted: Vec<_> = (1..=60).map(|amount| (amount, Cause::Outside, ReturnState::Done)).collect();
+        assert_eq!(rig.returns(&payment).await, wanted);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_payout_list_has_every_movement_and_the_fees() {
+    for rig in both() {
+        let payment = rig.paid(1).await;
+        rig.refund(1, 1_000, &payment).await.unwrap();
+        rig.fake.dispute(&payment.reference);
+        let csv = rig.fake.payout_csv();
+        let wanted = match rig.service {
+            Service::Stripe => [",50.00,1.00,49.00,charge,", ",-10.00,refund,", ",-60.00,dispute,"],
+            Service::Mollie => [",50.00,paidout,tr_", ",-10.00,refunded,re_", ",-21.00,,,Withheld"],
+        };
+        assert!(wanted.iter().all(|part| csv.contains(part)), "{csv}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_crowd_meets_no_limit_if_two_gateways_know_of_each_other() {
+    for rig in both() {
+        let wishes: Vec<_> = (0..200).map(|id| rig.wish(id)).collect();
+        let crowd = async |gateways: [Arc<dyn Provider>; 2]| {
+            join_all(wishes.iter().zip(gateways.iter().cycle()).map(|(wish, gateway)| gateway.begin(wish))).await
+        };
+        let begun = crowd(rig.two_gateways()).await;
+        assert!(begun.iter().all(|it| matches!(it, Ok(_) | Err(ProviderError::Busy))));
+        assert!(rig.fake.payments().len() > 100);
+        assert_eq!(rig.fake.limited(), 0);
+
+        sleep(MINUTE).await;
+        crowd([(); 2].map(|()| adapter(&rig.fake, &rig.fake.settings("main")))).await;
+        assert!(rig.fake.limited() > 0, "each has taken the whole limit");
+    }
+}
+
+/// Together the calls are more than the account allows, so they queue. Buyers still come when the others have ended.
+#[tokio::test(start_paused = true)]
+async fn a_crowd_at_all_endpoints_meets_no_limit() {
+    for rig in both() {
+        let (payment, refunded) = (rig.paid(0).await, rig.paid(1).await);
+        sleep(MINUTE).await;
+        let gateways = rig.two_gateways();
+        let turns = |count| (2..).zip(gateways.iter().cycle()).take(count);
+        let (rig, payment, refunded) = (&rig, &payment, &refunded);
+        tokio::join!(
+            join_all(turns(112).map(async |(id, gateway)| gateway.begin(&rig.wish(id)).await)),
+            join_all(turns(70).map(async |(id, gateway)| gateway.refund(&repay(id, id as i64, refunded)).await)),
+            join_all(turns(70).map(|(_, gateway)| gateway.status(payment))),
+            join_all(turns(70).map(|(_, gateway)| gateway.cancel(payment))),
+            join_all(turns(70).map(|(_, gateway)| gateway.returns(payment))),
+        );
+        assert_eq!(rig.fake.limited(), 0, "{:?}", rig.service);
+    }
+}
