@@ -93,10 +93,20 @@ pub(crate) struct DemoArgs {
     #[arg(long)]
     pub(crate) open: bool,
     #[command(flatten)]
+    pub(crate) accounts: PaymentsFile,
+    #[command(flatten)]
     pub(crate) sale: SaleArgs,
     /// Print one line of JSON when the showtime is on sale, and nothing else on standard output.
     #[arg(long)]
     pub(crate) json: bool,
+}
+
+/// The accounts at payment providers.
+#[derive(Debug, Clone, Args)]
+pub(crate) struct PaymentsFile {
+    /// A file (TOML) with the accounts at Stripe or Mollie that take the money. See `docs/operations/payments.md`.
+    #[arg(long, env = "VESTIBULE_PAYMENTS", value_name = "FILE")]
+    pub(crate) payments: Option<PathBuf>,
 }
 
 /// The most MiB that can be counted in bytes.
@@ -216,8 +226,11 @@ pub(crate) struct GatewayArgs {
     /// Refuse guests, also those of other gateways: only registered users can buy.
     #[arg(long, env = "VESTIBULE_NO_GUESTS")]
     pub(crate) no_guests: bool,
-    /// Use the payment sandbox, which moves no money, even if other machines can reach the gateway. Without this
-    /// option, such a gateway refuses orders that cost something.
+    #[command(flatten)]
+    pub(crate) accounts: PaymentsFile,
+    /// Use the payment sandbox, which moves no money, even if other machines can reach the gateway or it has accounts.
+    /// It sells for every organisation without an account. Without this option, their orders that cost something are
+    /// refused.
     #[arg(long, env = "VESTIBULE_SANDBOX_PAYMENTS")]
     pub(crate) sandbox_payments: bool,
     #[command(flatten)]

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_client::{Client, Settings, ShowtimeId, Token, entropy_seed};
 use vestibule_cluster::Cluster;
-use vestibule_gateway::{Gateway, GatewayConfig, GatewayError, NoPayments};
+use vestibule_gateway::{Gateway, GatewayConfig, GatewayError};
 
 /// How long a link for signing in is valid.
 const SIGN_IN_LIVES: Duration = Duration::from_secs(15 * 60);
@@ -19,7 +19,7 @@ const LOCAL_GATEWAY: &str = "http://127.0.0.1:8080";
 /// Runs `ask` on a gateway in this process. If it reaches no node, the error says why, and which addresses were tried.
 async fn by_gateway<T>(nodes: &Nodes, ask: impl AsyncFnOnce(Gateway) -> Result<T, GatewayError>) -> anyhow::Result<T> {
     let (cluster, config) = (security::cluster(nodes)?, GatewayConfig::default());
-    let gateway = gateway::connect_by(cluster.clone(), config, nodes, Arc::new(NoPayments), &AdminArgs::default())?;
+    let gateway = gateway::connect_by(cluster.clone(), config, nodes, &AdminArgs::default())?;
     ask(gateway).await.map_err(|error| match cluster.isolation() {
         Some(isolation) => anyhow::anyhow!("{isolation}"),
         None => error.into(),

@@ -6,7 +6,7 @@ use crate::node::{self, Running};
 use crate::programme::put_beside;
 use crate::sale::{OnSale, put_on_sale};
 use crate::security::Security;
-use crate::{asked_to_stop, gateway, open_files};
+use crate::{asked_to_stop, gateway, open_files, payments};
 use anyhow::Context;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -18,7 +18,7 @@ use std::time::{Duration, Instant};
 use tokio::net::TcpListener;
 use vestibule_client::{Client, Settings, Token, entropy_seed};
 use vestibule_engine::Timestamp;
-use vestibule_gateway::{Gateway, GatewayConfig, GatewayError, Sandbox, serve};
+use vestibule_gateway::{Gateway, GatewayConfig, GatewayError, serve};
 use vestibule_raft::node::NodeConfig;
 use vestibule_raft::seams::ProcessMemory;
 use vestibule_raft::seams::{Clock, SystemClock};
@@ -45,6 +45,7 @@ struct Remembered {
 }
 
 pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
+    let accounts = payments::accounts(&args.accounts)?;
     let temporary;
     let root: &Path = if args.ephemeral {
         temporary = tempfile::tempdir().context("cannot make a temporary directory")?;
@@ -70,7 +71,7 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     let usual = GatewayConfig::default();
     let config = GatewayConfig { connections_max: open_files::connections(None, usual.connections_max)?, ..usual };
     // Its requests are not limited by address: a whole crowd may come from this machine.
-    let gateway = gateway::connect(config, &nodes_at, Arc::new(Sandbox))?;
+    let gateway = gateway::connect(config, &nodes_at)?.with_sandbox(accounts)?;
     let gateway = gateway::found_at(gateway, &args.public_url, http.local_addr()?)?.with_drand(&[])?;
     let (stop, stopped) = tokio::sync::oneshot::channel::<()>();
     let serving = tokio::spawn(serve(http, gateway.clone(), async {

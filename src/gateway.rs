@@ -1,25 +1,20 @@
 //! `vestibule gateway`: the HTTP edge of a cluster.
 
 use crate::cli::{AdminArgs, CrowdArgs, GatewayArgs, Nodes, PublicUrl};
-use crate::{asked_to_stop, open_files, security};
+use crate::{asked_to_stop, open_files, payments, security};
 use anyhow::Context;
-use axum::http::Uri;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::process::ExitCode;
 use std::sync::Arc;
 use tokio::net::{TcpListener, TcpSocket};
 use vestibule_cluster::GrpcCluster;
 use vestibule_cluster::admin::Admin;
-use vestibule_gateway::{Gateway, GatewayConfig, NoPayments, PaymentProvider, Sandbox, serve};
-use vestibule_raft::seams::{IdSource, SystemClock, SystemIds, is_loopback};
+use vestibule_gateway::{Gateway, GatewayConfig, NoPayments, serve};
+use vestibule_raft::seams::{IdSource, SystemClock, SystemIds};
 
-/// A gateway to the cluster of `nodes`, with `payments` as its payment provider. Operators can view the cluster there.
-pub(crate) fn connect(
-    config: GatewayConfig,
-    nodes: &Nodes,
-    payments: Arc<dyn PaymentProvider>,
-) -> anyhow::Result<Gateway> {
-    connect_by(security::cluster(nodes)?, config, nodes, payments, &AdminArgs::default())
+/// A gateway to the cluster of `nodes`, which takes no money yet. Operators can view the cluster there.
+pub(crate) fn connect(config: GatewayConfig, nodes: &Nodes) -> anyhow::Result<Gateway> {
+    connect_by(security::cluster(nodes)?, config, nodes, &AdminArgs::default())
 }
 
 /// The same with an existing connection to the cluster. With a certificate in `admin`, operators can also change the
@@ -28,37 +23,18 @@ pub(crate) fn connect_by(
     cluster: Arc<GrpcCluster>,
     config: GatewayConfig,
     nodes: &Nodes,
-    payments: Arc<dyn PaymentProvider>,
     admin: &AdminArgs,
 ) -> anyhow::Result<Gateway> {
     let admin_of = |cluster: Arc<GrpcCluster>| Admin::new(cluster, Arc::new(SystemIds));
     let operator = security::cluster_to_change(nodes, &cluster, admin)?;
     let (reads, connector) = (admin_of(cluster.clone()), cluster.connector());
-    let gateway = Gateway::with_payments(config, cluster, Arc::new(SystemClock), Arc::new(SystemIds), payments);
+    let gateway = Gateway::with_payments(config, cluster, Arc::new(SystemClock), Arc::new(SystemIds), Arc::new(NoPayments));
     let gateway = gateway.with_certificates("own", connector);
     let gateway = match operator.as_ref().filter(|_| admin.admin_cert.is_some()) {
         Some(operator) => gateway.with_certificates("admin", operator.connector()),
         None => gateway,
     };
     Ok(gateway.with_admin(reads, operator.map(admin_of)))
-}
-
-/// The payment provider. The sandbox gives seats away for nothing, so if other machines can reach the gateway, it must
-/// be enabled explicitly.
-fn payments(args: &GatewayArgs) -> Arc<dyn PaymentProvider> {
-    let host = |url: &String| url.parse::<Uri>().ok().and_then(|url| url.host().map(str::to_owned));
-    let is_public = args
-        .public_url
-        .given
-        .as_ref()
-        .is_some_and(|url| !host(url).is_some_and(|host| is_loopback(&format!("{host}:0"))));
-    if args.sandbox_payments || args.http.ip().is_loopback() && !is_public {
-        return Arc::new(Sandbox);
-    }
-    tracing::warn!(
-        "there is no payment provider: orders that cost something are refused. --sandbox-payments takes them without money"
-    );
-    Arc::new(NoPayments)
 }
 
 /// Sets the gateway's public address: as configured, or else the one on which it listens.
@@ -111,14 +87,14 @@ pub(crate) fn listen(address: SocketAddr) -> anyhow::Result<TcpListener> {
 }
 
 pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
-    let usual = GatewayConfig::default();
+    let (usual, accounts) = (GatewayConfig::default(), payments::accounts(&args.accounts)?);
     let connections_max = open_files::connections(args.crowd.connections, usual.connections_max)?;
     let config = GatewayConfig { guests: !args.no_guests, connections_max, ..usual };
     let cluster = security::cluster(&args.nodes)?;
     cluster.tell_of_isolation();
     cluster.shuffle(SystemIds.draw() as u64);
-    let gateway = connect_by(cluster, config, &args.nodes, payments(&args), &args.admin)?;
-    let gateway = for_crowds(gateway, &args.crowd)?;
+    let gateway = connect_by(cluster, config, &args.nodes, &args.admin)?;
+    let gateway = for_crowds(payments::give(gateway, accounts, &args)?, &args.crowd)?;
     let asked_to_stop = asked_to_stop()?;
     let listener = listen(args.http)?;
     let gateway = found_at(gateway, &args.public_url, listener.local_addr()?)?.with_drand(&args.drand_urls)?;
@@ -130,8 +106,6 @@ pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cli::{Cli, Command};
-    use clap::Parser;
 
     #[cfg(target_os = "linux")]
     #[tokio::test]
@@ -143,23 +117,5 @@ mod tests {
         let connect = |_| std::net::TcpStream::connect_timeout(&address, std::time::Duration::from_secs(20));
         let _waiting: Vec<_> = (0..allowed.min(300)).map(connect).collect::<Result<_, _>>().expect("all are heard");
         assert!(listener.accept().await.expect("one waits").0.nodelay().expect("it is a socket"));
-    }
-
-    #[test]
-    fn the_sandbox_sells_to_other_machines_only_where_somebody_said_so() {
-        let sells = |line: &str| {
-            let words = format!("vestibule gateway --nodes 127.0.0.1:7101 {line}");
-            let Some(Command::Gateway(args)) = Cli::parse_from(words.split_whitespace()).command else {
-                panic!("{line}")
-            };
-            payments(&args).takes_money()
-        };
-        for here in ["", "--http 127.0.0.2:80", "--http [::1]:80", "--public-url http://localhost:8080"] {
-            assert!(sells(here), "{here}");
-        }
-        for beyond in ["--http 0.0.0.0:8080", "--http [::]:8080", "--public-url https://tickets.example"] {
-            assert!(!sells(beyond), "{beyond}");
-            assert!(sells(&format!("{beyond} --sandbox-payments")), "{beyond}");
-        }
     }
 }

@@ -29,6 +29,7 @@ mod gateway;
 mod metrics;
 mod node;
 mod open_files;
+mod payments;
 mod plan;
 mod programme;
 mod recover;

@@ -1,0 +1,76 @@
+//! Who takes the money at a gateway: the accounts of a settings file, the sandbox, or nobody.
+
+use crate::cli::{GatewayArgs, PaymentsFile};
+use anyhow::Context;
+use axum::http::Uri;
+use std::io::Read;
+use std::sync::Arc;
+use vestibule_gateway::Gateway;
+use vestibule_outbound::Outbound;
+use vestibule_payments::{Accounts, Transport, settings};
+use vestibule_raft::seams::is_loopback;
+
+/// The longest settings file, in bytes: thousands of accounts.
+const FILE_LEN_MAX: u64 = 1 << 20;
+
+/// The accounts of the settings file. Without a file there are none.
+pub(crate) fn accounts(file: &PaymentsFile) -> anyhow::Result<Accounts> {
+    let Some(path) = &file.payments else { return Ok(Accounts::default()) };
+    let read = || {
+        let mut text = String::new();
+        std::fs::File::open(path)?.take(FILE_LEN_MAX + 1).read_to_string(&mut text)?;
+        anyhow::ensure!(text.len() as u64 <= FILE_LEN_MAX, "it is longer than {FILE_LEN_MAX} bytes");
+        Ok(settings::read(&text, &(Arc::new(Outbound::new()) as Arc<dyn Transport>))?)
+    };
+    read().with_context(|| format!("the payment settings in {} cannot be used", path.display()))
+}
+
+/// The sandbox gives seats away for nothing. So it must be asked for if other machines can reach the gateway, or if the
+/// gateway has real accounts.
+fn has_sandbox(args: &GatewayArgs) -> bool {
+    let host = |url: &String| url.parse::<Uri>().ok().and_then(|url| url.host().map(str::to_owned));
+    let is_local = |url| host(url).is_some_and(|host| is_loopback(&format!("{host}:0")));
+    let is_private = args.http.ip().is_loopback() && args.public_url.given.as_ref().is_none_or(is_local);
+    args.sandbox_payments || is_private && args.accounts.payments.is_none()
+}
+
+/// Gives a gateway these accounts, and the sandbox if it may have it.
+pub(crate) fn give(gateway: Gateway, accounts: Accounts, args: &GatewayArgs) -> anyhow::Result<Gateway> {
+    if has_sandbox(args) {
+        return Ok(gateway.with_sandbox(accounts)?);
+    }
+    if args.accounts.payments.is_none() {
+        tracing::warn!(
+            "there is no payment provider: orders that cost something are refused. --payments names accounts, and \
+             --sandbox-payments takes orders without money"
+        );
+    }
+    Ok(gateway.with_accounts(accounts)?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cli::{Cli, Command};
+    use clap::Parser;
+
+    #[test]
+    fn the_sandbox_sells_to_other_machines_only_where_somebody_said_so() {
+        let sells = |line: &str| {
+            let words = format!("vestibule gateway --nodes 127.0.0.1:7101 {line}");
+            let Some(Command::Gateway(args)) = Cli::parse_from(words.split_whitespace()).command else {
+                panic!("{line}")
+            };
+            has_sandbox(&args)
+        };
+        for here in ["", "--http 127.0.0.2:80", "--http [::1]:80", "--public-url http://localhost:8080"] {
+            assert!(sells(here), "{here}");
+        }
+        for beyond in
+            ["--http 0.0.0.0:8080", "--http [::]:8080", "--public-url https://tickets.example", "--payments a.toml"]
+        {
+            assert!(!sells(beyond), "{beyond}");
+            assert!(sells(&format!("{beyond} --sandbox-payments")), "{beyond}");
+        }
+    }
+}
