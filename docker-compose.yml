@@ -57,7 +57,8 @@ x-gateway: &gateway
   command: [gateway]
   environment:
     VESTIBULE_HTTP: 0.0.0.0:8080
-    # For trying things out: no money moves.
+    # For trying things out: no money moves. For real money, remove this, mount a file with the accounts, and name it in
+    # VESTIBULE_PAYMENTS: see docs/operations/payments.md.
     VESTIBULE_SANDBOX_PAYMENTS: "true"
     # Everybody on this machine has one address here, that of Docker's bridge, so there is no limit for each address. With
     # a proxy in front, remove this and name the proxy in VESTIBULE_TRUSTED_PROXIES.
