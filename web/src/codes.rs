@@ -8,7 +8,7 @@ const MARGIN: usize = 4;
 
 /// A QR code of a text, as `image/svg+xml`. `None` if the text is too long for a code (about 2,900 bytes).
 pub fn qr_svg(text: &str) -> Option<String> {
-    let (size, path) = path(text)?;
+    let (size, path) = path(text, EcLevel::L)?;
     let whole = size + 2 * MARGIN;
     Some(format!(
         r##"<svg xmlns="http://www.w3.org/2000/svg" viewBox="-{MARGIN} -{MARGIN} {whole} {whole}" shape-rendering="crispEdges"><path fill="#fff" d="M-{MARGIN}-{MARGIN}h{whole}v{whole}h-{whole}z"/><path d="{path}"/></svg>"##
@@ -16,8 +16,8 @@ pub fn qr_svg(text: &str) -> Option<String> {
 }
 
 /// The number of modules on each side, and a path of the dark ones.
-pub(crate) fn path(text: &str) -> Option<(usize, String)> {
-    let code = QrCode::with_error_correction_level(text, EcLevel::L).ok()?;
+pub(crate) fn path(text: &str, level: EcLevel) -> Option<(usize, String)> {
+    let code = QrCode::with_error_correction_level(text, level).ok()?;
     let size = code.width();
     let colors = code.to_colors();
     let mut path = String::new();
@@ -40,7 +40,7 @@ mod tests {
     /// The finder pattern, a ring of 7 by 7 modules, is in three corners.
     #[test]
     fn has_the_corners_that_scanners_look_for() {
-        let (size, path) = path("https://tickets.example/place/abc").expect("short");
+        let (size, path) = path("https://tickets.example/place/abc", EcLevel::L).expect("short");
         assert_eq!(size, 29);
         assert!(path.starts_with("M0 0h7v1h-7z"));
         assert!(path.contains("M22 0h7v1h-7z") && path.contains("M0 28h7v1h-7z") && path.contains("M2 3h3v1h-3z"));

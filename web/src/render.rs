@@ -15,6 +15,7 @@ use minijinja::{
     AutoEscape, Environment, Error, ErrorKind, HtmlEscape, UndefinedBehavior, Value, context,
     value::{Kwargs, Serde, ValueKind},
 };
+use qrcode::EcLevel;
 use rust_embed::RustEmbed;
 use std::{
     fmt::Write,
@@ -90,6 +91,11 @@ fn template(view: &View, details: &Details) -> &'static str {
         View::Canceled(_) => "canceled.html",
         View::ChangeShow(_) => "house/change.html",
         View::DescribeShow(_) => "house/about.html",
+        View::Sandbox(_) => "sandbox.html",
+        View::PaidElsewhere(_) => "paid-elsewhere.html",
+        View::Money(_) => "house/money/books.html",
+        View::Statement(_) => "house/money/statement.html",
+        View::Payout(_) => "house/money/payout.html",
         View::Planner(planner) => match planner.now {
             PlanStep::Show(_) => "house/plan/show.html",
             PlanStep::House(_) => "house/plan/house.html",
@@ -168,6 +174,11 @@ fn data(view: &View) -> Value {
         View::ChangeShow(view) => Serde(view).into(),
         View::DescribeShow(view) => Serde(view).into(),
         View::Planner(view) => Serde(view).into(),
+        View::Sandbox(view) => Serde(view).into(),
+        View::PaidElsewhere(view) => Serde(view).into(),
+        View::Money(view) => Serde(view).into(),
+        View::Statement(view) => Serde(view).into(),
+        View::Payout(view) => Serde(view).into(),
     }
 }
 
@@ -301,8 +312,10 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
     });
     let language = texts.language;
     pages.add_function("of_file", move |text: &str| phrases::say(text, language));
-    pages.add_function("qr", |text: &str, label: Value| -> Result<Value, Error> {
-        let (size, path) = codes::path(text).ok_or_else(|| wrong("a text too long for a code"))?;
+    pages.add_function("qr", |text: &str, label: Value, is_for_banks: Option<bool>| -> Result<Value, Error> {
+        // The standard for banking apps prescribes its level of error correction.
+        let level = if is_for_banks == Some(true) { EcLevel::M } else { EcLevel::L };
+        let (size, path) = codes::path(text, level).ok_or_else(|| wrong("a text too long for a code"))?;
         Ok(Value::from_safe_string(format!(
             r#"<svg class="qr" viewBox="0 0 {size} {size}" role="img" aria-label="{}" shape-rendering="crispEdges"><path fill="currentColor" d="{path}"/></svg>"#,
             if label.is_safe() { label.to_string() } else { HtmlEscape(&label.to_string()).to_string() }

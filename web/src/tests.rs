@@ -4,7 +4,9 @@ use crate::{
     Frame, Language, View, render,
     samples::{self, Sample},
     texts::{Texts, used},
-    views::{ClusterRefusal, EventPage, Fact, OrderState, PlanStep, Randomness, Seats, SoldBy, Stand, Trouble, Undo},
+    views::{
+        Awaited, ClusterRefusal, EventPage, Fact, OrderState, PlanStep, Randomness, Seats, SoldBy, Stand, Trouble, Undo,
+    },
 };
 use std::{io::Write, time::Instant};
 
@@ -46,6 +48,7 @@ fn every_text_is_used_and_every_language_has_it() {
     // Only files for spreadsheets have these.
     seen.extend(["report-payment", "report-on-its-way", "report-refund", "report-sales"].map(str::to_owned));
     seen.extend(["guests-last-name", "guests-wheelchairs", "figures-time", "figures-in-minutes"].map(str::to_owned));
+    seen.extend(["money-time", "money-show", "money-reference", "money-id"].map(str::to_owned));
     assert_eq!(seen.difference(&english).collect::<Vec<_>>(), Vec::<&String>::new(), "used, but missing");
     assert_eq!(english.difference(&seen).collect::<Vec<_>>(), Vec::<&String>::new(), "exists, but is never used");
     assert_eq!(english.symmetric_difference(&Texts::ids(Language::German)).collect::<Vec<_>>(), Vec::<&String>::new());
@@ -260,7 +263,23 @@ fn with_texts(mut view: View, text: &str) -> View {
                 call.parameters.iter_mut().for_each(|member| (member.name, member.about) = (other(), other()));
             }
         }
-        View::SignIn(_) | View::Problem(_) => {}
+        View::Sandbox(sandbox) => (sandbox.notices, sandbox.refunds) = (other(), other()),
+        View::Money(books) => {
+            books.forms.values.values_mut().for_each(|text| *text = other());
+            books.owing.iter_mut().for_each(|row| row.email = other());
+            books
+                .ledger
+                .iter_mut()
+                .flat_map(|ledger| &mut ledger.rows)
+                .for_each(|row| (row.way, row.reference) = (other(), other()));
+        }
+        View::Statement(statement) => {
+            for row in &mut statement.rows {
+                (row.payer, row.text, row.carried, row.refused) = (other(), other(), other(), Some(other()));
+            }
+        }
+        View::Payout(payout) => payout.rows.iter_mut().for_each(|row| row.label = other()),
+        View::SignIn(_) | View::Problem(_) | View::PaidElsewhere(_) => {}
     }
     view
 }
@@ -275,6 +294,12 @@ fn details_with_texts(mut details: crate::views::Details, text: &str) -> crate::
         (seller.name, seller.email, seller.returns) = (other(), Some(other()), Some(other()));
     }
     details.ticket.wrong_code.iter_mut().for_each(|(code, _)| *code = other());
+    match &mut details.pay.awaited {
+        Some(Awaited::Leaving { url } | Awaited::Checking { url }) => *url = other(),
+        Some(Awaited::Transfer(invoice)) => invoice.fields.iter_mut().for_each(|(_, text)| *text = other()),
+        Some(Awaited::Pending) | None => {}
+    }
+    details.office.books.iter_mut().flat_map(|books| &mut books.rows).for_each(|row| row.reference = other());
     details.areas.iter_mut().for_each(|area| area.name = other());
     for block in details.undo.iter_mut().chain(&mut details.overlaps) {
         (block.words, block.reason, block.channel) = (other(), other(), Some(other()));

@@ -170,6 +170,12 @@ impl Desk {
         Ok(self.cluster.venues(house).await?.into_iter().find_map(|venue| venue.time_zone))
     }
 
+    /// The currency of a house's first show.
+    pub(crate) async fn currency_of(&self, house: OrganisationId) -> Result<Option<Currency>, Fault> {
+        let Some(&event) = self.see_events_of(house, None, 1).await?.0.first() else { return Ok(None) };
+        Ok(self.on_the_bill(event).await?.showtimes.iter().find_map(|it| it.prices.first()).map(|price| price.currency))
+    }
+
     pub(crate) async fn see_ledger(&self, caller: Caller, span: &Span) -> Result<Ledger, Fault> {
         let house = caller.organiser()?.organisation()?;
         let name = match &span.zone {

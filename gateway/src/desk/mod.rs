@@ -101,7 +101,7 @@ pub(crate) use settings::{SaleChange, Settings};
 pub(crate) use sign_in::SignedIn;
 pub(crate) use standings::Standing;
 pub(crate) use state::Desk;
-pub(crate) use statements::{Booking, Loaded};
+pub(crate) use statements::Booking;
 pub(crate) use steering::Steering;
 pub(crate) use transfers::{Instructions, Moved, OrderMoney};
 pub(crate) use venues::{NewVenue, VenueFile, text_of, understand};

@@ -37,6 +37,18 @@ pub(crate) enum Repayment {
     ByHand(Money),
 }
 
+impl Repayment {
+    /// As the texts call it.
+    pub(crate) const fn as_str(self) -> &'static str {
+        match self {
+            Self::Asked => "asked",
+            Self::Pending => "pending",
+            Self::Failed => "failed",
+            Self::ByHand(_) => "by_hand",
+        }
+    }
+}
+
 /// The payments of an order in the currency of a refund that succeeded, the last one first.
 fn payments<'a>(view: &'a MoneyView, due: &'a DueRefund) -> impl Iterator<Item = &'a PaymentView> + Clone {
     let is_paid =

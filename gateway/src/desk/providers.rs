@@ -87,6 +87,11 @@ impl Desk {
         self.providers.accounts.read().of_house(house).cloned()
     }
 
+    /// The name of that account.
+    pub(crate) fn account_name_of(&self, house: OrganisationId) -> Option<String> {
+        self.account_of(house).map(|account| account.name)
+    }
+
     pub(super) fn account_named(&self, name: &str) -> Option<Account> {
         self.providers.accounts.read().named(name).cloned()
     }

@@ -140,6 +140,11 @@ impl Desk {
         Ok(done?.map(|order| OrderHere { order, ..here }))
     }
 
+    /// Whether the buyer of an order has chosen a transfer, as far as that can be read now.
+    pub(crate) async fn awaits_transfer(&self, id: OrderId) -> bool {
+        self.money_of(id).await.is_ok_and(|view| view.dealings.awaits_transfer)
+    }
+
     /// The money of an order that the caller has found. With `looks`, the provider is asked about the payment under way.
     pub(crate) async fn see_money(&self, here: &OrderHere, looks: bool) -> Result<OrderMoney, Fault> {
         let view = match self.money_of(here.order.order).await {

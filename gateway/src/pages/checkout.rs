@@ -4,31 +4,33 @@ use super::form::Form;
 use super::scene::{Scene, path_of};
 use super::seats::hold_view;
 use super::typed::TypedBefore;
+use super::values::moment;
 use super::visit::{Visit, notice_of};
-use crate::desk::Desk;
 use crate::ground::idempotency::digest;
 use crate::ground::typed;
 use crate::http::problem::Problem;
+use crate::mirror::{OnTheBill, Showtime};
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
 use vestibule_engine::{BUYER_LEN_MAX, HoldView};
-use vestibule_web::views::{Checkout, FieldProblem, Notice, Pay, TestCard, Typed};
+use vestibule_web::views::{Checkout, FieldProblem, Notice, Pay, TestCard, Typed, Ways};
 
 /// The longest e-mail address (RFC 5321).
 const EMAIL_LEN_MAX: usize = 254;
 
 /// The page on which a hold is paid.
-pub(super) fn checkout(
+pub(super) async fn checkout(
     visit: &mut Visit,
     scene: &Scene,
     hold: &HoldView,
     refused: Option<(&Form, &Problem)>,
 ) -> Checkout {
     // Only the button that orders has the fields checked.
-    let pay = match refused.filter(|(form, _)| !form.has("go")) {
-        Some(refused) => pay_form(&visit.desk, Some(refused), None),
+    let mut pay = match refused.filter(|(form, _)| !form.has("go")) {
+        Some(refused) => pay_form(Some(refused), None),
         None => blank_form(visit),
     };
+    offer_ways(visit, &mut pay, &scene.showtime, scene.bill.as_deref()).await;
     visit.details.seen = mark(hold);
     visit.details.pay.until = hold.expires_at.0;
     if pay.email.problem.is_some() {
@@ -42,11 +44,11 @@ pub(super) fn checkout(
 pub(super) fn blank_form(visit: &Visit) -> Pay {
     let TypedBefore { name, email } = visit.typed.clone().unwrap_or_default();
     let [name, email] = [name, email].map(|value| Typed { value, problem: None });
-    Pay { name, email, ..pay_form(&visit.desk, None, None) }
+    Pay { name, email, ..pay_form(None, None) }
 }
 
 /// The fields of a payment form with what was typed, and what is wrong with each.
-pub(super) fn pay_form(desk: &Desk, refused: Option<(&Form, &Problem)>, email: Option<&str>) -> Pay {
+pub(super) fn pay_form(refused: Option<(&Form, &Problem)>, email: Option<&str>) -> Pay {
     let typed = |name: &str| {
         let Some((form, problem)) = refused else { return Typed::default() };
         let value = form.text(name).to_owned();
@@ -65,14 +67,22 @@ pub(super) fn pay_form(desk: &Desk, refused: Option<(&Form, &Problem)>, email: O
         };
         Typed { value, problem: is_at_fault.then_some(fault) }
     };
-    let cards = desk.abilities_of(Default::default()).test_cards;
-    let cards = cards.iter();
     Pay {
         name: if email.is_some() { Typed::default() } else { typed("name") },
         email: email.map_or_else(|| typed("email"), |email| Typed { value: email.to_owned(), problem: None }),
         card: typed("card"),
-        cards: cards.map(|&(token, pays)| TestCard { token: token.to_owned(), pays }).collect(),
+        cards: Vec::new(),
     }
+}
+
+/// Adds to a payment form the ways in which this showtime can be paid.
+pub(super) async fn offer_ways(visit: &mut Visit, pay: &mut Pay, showtime: &Showtime, bill: Option<&OnTheBill>) {
+    let abilities = visit.desk.abilities_of(showtime.info.organisation);
+    pay.cards = abilities.test_cards.iter().map(|&(token, pays)| TestCard { token: token.to_owned(), pays }).collect();
+    // If this fails, the other ways remain.
+    let deadline = visit.desk.transfer_offer(showtime).await.ok().flatten();
+    let transfer_by = deadline.map(|at| moment(at, bill.and_then(|bill| bill.zone(showtime.info.venue))));
+    visit.details.pay.ways = Some(Ways { has_page: abilities.has_page, is_test: abilities.is_test, transfer_by });
 }
 
 /// A short hash of what a hold has. The page to pay sends it back.

@@ -7,7 +7,8 @@
 //!
 //! `visit`: who sends the request. `form`: the fields of a form, `upload`: with a file. `scene`: what the pages of a showtime
 //! are made from; `line`, `seats`, `checkout`: those pages; `showtime`: chooses one for a visitor; `line_forms`, `hold_forms`,
-//! `paying`: what is sent from them. `orders`: the page of an order. `draw`: how the line was drawn.
+//! `paying`: what is sent from them. `orders`: the page of an order, with `order_money`: what it waits for.
+//! `returning`: the way back from a payment provider, and `sandbox`: its stand-in. `draw`: how the line was drawn.
 //! `position`, `estimate`: where a ticket stands, and how long it waits. `turns`: the banner that says so. `lapse`: a
 //! checkout whose seats are no longer held. `typed`: what was typed there.
 //! `about`: what all of them tell of a show and its seller. `short_link`: tickets, and
@@ -28,12 +29,15 @@ mod html;
 mod lapse;
 mod line;
 mod line_forms;
+mod order_money;
 mod orders;
 mod organiser;
 mod paying;
 mod place;
 mod position;
 pub(crate) mod problem;
+mod returning;
+mod sandbox;
 mod scene;
 mod seats;
 mod short_link;
@@ -76,6 +80,9 @@ table! {
     POST "/orders/{order}/pay" Owner => paying::pay;
     POST "/orders/{order}/cancel" Owner => paying::cancel;
     POST "/orders/{order}/link" Owner => short_link::renew;
+    GET "/paid/{order}/{payment}" Anybody => returning::come_back;
+    GET "/sandbox/{reference}" Anybody => sandbox::show;
+    POST "/sandbox/{reference}" Anybody => sandbox::choose;
     GET "/t" Anybody => short_link::typed;
     GET "/t/{code}" Anybody => short_link::open;
     GET "/tickets" Anybody => tickets::show_all;
@@ -100,6 +107,7 @@ table! {
     GET "/organiser/showtimes/{showtime}/sale" House => organiser::terms::show_terms;
     POST "/organiser/showtimes/{showtime}/sale" House => organiser::terms::change;
     POST "/organiser/showtimes/{showtime}/sale/addresses" House => organiser::terms::count_addresses;
+    POST "/organiser/showtimes/{showtime}/sale/transfers" House => organiser::terms::offer_transfers;
     GET "/organiser/showtimes/{showtime}/change" House => organiser::change::show_page;
     POST "/organiser/showtimes/{showtime}/change/move" House => organiser::change::move_to;
     POST "/organiser/showtimes/{showtime}/change/prices" House => organiser::change::reprice;
@@ -116,6 +124,14 @@ table! {
     POST "/organiser/orders/{order}/refund" House => organiser::order::refund;
     POST "/organiser/orders/{order}/address" House => organiser::order::readdress;
     POST "/organiser/orders/{order}/link" House => organiser::order::link;
+    POST "/organiser/orders/{order}/transfer" House => organiser::money::booking::confirm_transfer;
+    POST "/organiser/orders/{order}/own-refund" House => organiser::money::booking::book_own_refund;
+    POST "/organiser/orders/{order}/cancel" House => organiser::money::booking::cancel;
+    GET "/organiser/money" House => organiser::money::books::show_books;
+    POST "/organiser/money/bank" House => organiser::money::books::save_bank;
+    POST "/organiser/money/statement" House => organiser::money::statement::load;
+    POST "/organiser/money/lines" House => organiser::money::statement::assign;
+    POST "/organiser/money/payout" House => organiser::money::payout::compare;
     GET "/organiser/figures" House => organiser::demand::compare;
     GET "/organiser/showtimes/{showtime}/figures" House => organiser::demand::show_one;
     GET "/organiser/showtimes/{showtime}/report" House => organiser::report::show_sales;

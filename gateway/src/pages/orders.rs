@@ -1,8 +1,9 @@
 //! The page of an order, in every state.
 
 use super::about::{facts, way};
-use super::checkout::{notice_beside, pay_form};
+use super::checkout::{notice_beside, offer_ways, pay_form};
 use super::form::Form;
+use super::order_money;
 use super::scene::bill_of;
 use super::values::{self, items, kinds, listed_at, money, order_number, secs_until, show};
 use super::visit::{FrameSettings, Visit, notice_of, patiently};
@@ -20,10 +21,14 @@ use vestibule_engine::{
     Timestamp,
 };
 use vestibule_web::View;
-use vestibule_web::views::{HoldItem, MoneyBack, Notice, Order, OrderState, Pass, PassState, Problem as Shown};
+use vestibule_web::views::{
+    Awaited, HoldItem, MoneyBack, Notice, Order, OrderState, Pass, PassState, Problem as Shown,
+};
 
 /// How often a page reloads while the outcome of a payment is unknown.
 const LOOK_SECS: u32 = 5;
+/// How often it reloads while a provider or a bank is waited for. Each time may be a call to the provider.
+const AWAIT_SECS: u32 = 10;
 /// For how long after the start of its show a device keeps its copy of a page. Shows may last for days.
 const KEPT_SECS: u64 = 14 * 24 * 60 * 60;
 
@@ -31,6 +36,8 @@ const KEPT_SECS: u64 = 14 * 24 * 60 * 60;
 pub(super) enum Opened {
     /// As its buyer, or as an organiser of its house.
     ByOwner,
+    /// As its buyer, on the way to the provider's page.
+    ToLeave,
     ByLink {
         code: String,
         passes: Vec<passes::Pass>,
@@ -49,7 +56,8 @@ pub(super) async fn show_order(Id(id): Id<OrderId>, mut visit: Visit, query: Que
     }
     let ticket = &mut visit.details.ticket;
     (ticket.gift, ticket.renewed) = (query.text("gift").is_some(), query.text("renewed").is_some());
-    order_page(visit, &here, Opened::ByOwner, None).await
+    let opened = if query.text("go").is_some() { Opened::ToLeave } else { Opened::ByOwner };
+    order_page(visit, &here, opened, None).await
 }
 
 pub(super) fn order_path(id: OrderId) -> String {
@@ -87,26 +95,41 @@ pub(super) async fn order_page(
     opened: Opened,
     refused: Option<(&Form, &Problem)>,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
+    let (desk, is_leaving) = (visit.desk.clone(), matches!(opened, Opened::ToLeave));
+    let found = order_money::read(&visit, here, is_leaving).await?;
+    // The provider may have had news.
+    let order = found.as_ref().map_or_else(|| here.order.clone(), |found| Box::new(found.view.order.clone()));
+    let here = &OrderHere { order, name: here.name.clone(), showtime: here.showtime.clone() };
     let OrderHere { order, name, showtime } = here;
     let bill = bill_of(&desk, showtime).await;
     // The status tells whether the show was called off. Without one the tickets are shown all the same.
     let _ = showtime.status().await;
     visit.tell_of(showtime, bill.as_deref());
     tell_of_tickets(&mut visit, here, bill.as_deref());
+    let mut unfinished = None;
+    let is_off = showtime.particulars().cancellation.is_some();
+    if let Some(found) = found.as_ref().filter(|_| !is_off || order.state != State::PendingPayment) {
+        let zone = bill.as_deref().and_then(|bill| bill.zone(showtime.info.venue));
+        unfinished = order_money::tell(&mut visit, found, zone, is_leaving).await;
+    }
+    // The buyers of a show that is called off had tickets, and get no seats for late money.
+    if is_off {
+        (visit.details.pay.unbought, visit.details.pay.may_arrive) = (None, false);
+    }
     let mut back = money_back(order);
     let state = match order.state {
         // Who has only the link does not pay.
         State::PendingPayment if matches!(opened, Opened::ByLink { .. }) => return Err(no_such_order().into()),
         // It is about to be refunded.
-        State::Completed if showtime.particulars().cancellation.is_some() => {
-            OrderState::Refunded(MoneyBack { amount: money(left_of(order)), done: false })
+        State::Completed if is_off => OrderState::Refunded(MoneyBack { amount: money(left_of(order)), done: false }),
+        State::PendingPayment if is_off => OrderState::Canceled,
+        State::PendingPayment => {
+            let mut pay = pay_form(refused, Some(&order.email));
+            offer_ways(&mut visit, &mut pay, showtime, bill.as_deref()).await;
+            let details = &mut visit.details.pay;
+            details.ways.iter_mut().filter(|_| details.awaited.is_some()).for_each(|ways| ways.transfer_by = None);
+            OrderState::ToPay { pay, left: secs_until(order.pay_by, desk.clock.now()) }
         }
-        State::PendingPayment if showtime.particulars().cancellation.is_some() => OrderState::Canceled,
-        State::PendingPayment => OrderState::ToPay {
-            pay: pay_form(&desk, refused, Some(&order.email)),
-            left: secs_until(order.pay_by, desk.clock.now()),
-        },
         State::Completed => OrderState::Paid { passes: passes(&mut visit, here, opened).await },
         State::Canceled => OrderState::Canceled,
         State::Expired => OrderState::Expired,
@@ -118,10 +141,13 @@ pub(super) async fn order_page(
     };
     let was_declined = order.state == State::PendingPayment
         && order.payments.last().is_some_and(|payment| payment.outcome == PaymentOutcome::Failed);
+    let is_awaited = matches!(visit.details.pay.awaited, Some(Awaited::Checking { .. } | Awaited::Pending));
     let notice = match (refused, &state) {
+        _ if is_awaited || is_leaving => None,
         (Some((_, problem)), OrderState::ToPay { pay, .. }) => notice_beside(pay, problem),
         (Some((_, problem)), _) => notice_of(problem),
-        (None, _) => was_declined.then_some(Notice::CardDeclined),
+        (None, _) if visit.has_message() => None,
+        (None, _) => unfinished.or(was_declined.then_some(Notice::CardDeclined)),
     };
     let mut lines = items(&order.places, Some(order.hold), showtime);
     visit.details.seats.kinds = kinds(&showtime.layout, order.places.seats.iter().copied());
@@ -143,7 +169,7 @@ pub(super) async fn order_page(
     // Reloads until the codes are there, or the outcome of another payment.
     let is_waiting = matches!(&view.state, OrderState::Paid { passes } if passes.is_empty())
         || notice == Some(Notice::PaymentInProgress);
-    let renew_after = is_waiting.then_some(LOOK_SECS);
+    let renew_after = is_waiting.then_some(LOOK_SECS).or(is_awaited.then_some(AWAIT_SECS));
     visit.page(status, &View::Order(view), FrameSettings { heading: None, renew_after, notice }).await
 }
 
@@ -179,14 +205,14 @@ async fn passes(visit: &mut Visit, here: &OrderHere, opened: Opened) -> Vec<Pass
             visit.details.ticket.by_link = true;
             (Some(code), passes)
         }
-        (Opened::ByOwner, Some(caller)) => match patiently(|| desk.see_passes(caller, id)).await {
+        (_, Some(caller)) => match patiently(|| desk.see_passes(caller, id)).await {
             Ok((_, passes)) => (desk.link_code_of(here).await.ok(), passes),
             Err(problem) => {
                 tracing::warn!(code = %problem.code(), "the passes of an order cannot be shown");
                 (None, Vec::new())
             }
         },
-        (Opened::ByOwner, None) => (None, Vec::new()),
+        (_, None) => (None, Vec::new()),
     };
     let layout = &here.showtime.layout;
     let seat_of = |pass: &passes::Pass| if let Spot::Seat(seat) = pass.spot { Some(seat) } else { None };

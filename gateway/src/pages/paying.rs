@@ -7,7 +7,8 @@ use super::orders::{order_again, order_path, unknown};
 use super::scene::{path_of, pay_path_of};
 use super::showtime::{Refused, again};
 use super::visit::{Confirmation, Visit, is_passing, patiently};
-use crate::ground::fault::{no_such_hold, out_of_bounds};
+use crate::desk::{Sent, Stage};
+use crate::ground::fault::{Fault, no_such_hold, out_of_bounds};
 use crate::ground::idempotency::IdempotencyKey;
 use crate::ground::typed;
 use crate::http::extract::{Id, Query};
@@ -133,18 +134,50 @@ pub(super) async fn cancel(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Res
     }
 }
 
-/// Charges the card from the form, and shows the outcome.
-async fn charge(mut visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {
+/// Pays in the way that the form names, and shows how that stands.
+async fn charge(visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {
     let (desk, caller) = (visit.desk.clone(), visit.known()?);
-    let charged = match card_of(form) {
-        Ok(card) => patiently(|| desk.pay(caller, id, card, key)).await,
-        Err(problem) => Err(problem),
+    match card_of(form) {
+        Ok("page") => send_away(visit, id, form, key).await,
+        Ok("transfer") => match patiently(|| desk.await_transfer(caller, id)).await {
+            Ok(done) => visit.go_on(&order_path(id), Some((id.group(), done.index)), None),
+            Err(problem) => order_again(visit, id, problem, form).await,
+        },
+        Ok(_) => charge_card(visit, id, form, key).await,
+        Err(problem) => order_again(visit, id, problem, form).await,
+    }
+}
+
+/// Waits for a provider only so long that a page can still say what has happened, whatever the request did before.
+async fn in_time<T>(visit: &Visit, late: Fault, work: impl Future<Output = Result<T, Problem>>) -> Result<T, Problem> {
+    let until = visit.began + visit.desk.config.request_timeout * 7 / 8;
+    tokio::time::timeout_at(until, work).await.unwrap_or_else(|_| Err(late.into()))
+}
+
+/// Leads to the provider's page by way of the order's: the content policy lets no form lead to another site.
+async fn send_away(visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {
+    let (desk, caller) = (visit.desk.clone(), visit.known()?);
+    let sent = in_time(&visit, Fault::ProviderUnavailable, patiently(|| desk.pay_away(caller, id, key))).await;
+    // The next try needs the key of a new page.
+    let (query, message) = match sent {
+        Ok(Sent { stage: Stage::Away(_), .. }) => ("?go=1", None),
+        Ok(_) => ("", None),
+        Err(problem) => match problem.code() {
+            Code::ProviderUnavailable => ("", Some(Confirmation::ProviderDown)),
+            Code::PaymentRefused => ("", Some(Confirmation::ProviderRefuses)),
+            _ => return order_again(visit, id, problem, form).await,
+        },
     };
-    match charged {
+    visit.go_on(&format!("{}{query}", order_path(id)), None, message)
+}
+
+async fn charge_card(mut visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {
+    let (desk, caller, card) = (visit.desk.clone(), visit.known()?, form.text("card"));
+    match in_time(&visit, Fault::ProviderSilent, patiently(|| desk.pay(caller, id, card, key))).await {
         Ok(done) => visit.go_on(&order_path(id), Some((id.group(), done.index)), None),
         Err(problem) if is_passing(&problem) => {
             // The payment must be reconciled even if this browser never comes back.
-            desk.retry_payment(caller, id, form.text("card").to_owned(), key.clone());
+            desk.retry_payment(caller, id, card.to_owned(), key.clone());
             visit.be_unsure_of(id, desk.payment_under(id, key)?)?;
             unknown(visit, id, StatusCode::SERVICE_UNAVAILABLE).await
         }
@@ -152,7 +185,7 @@ async fn charge(mut visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey
     }
 }
 
-/// The card of a form.
+/// How a form wants to pay: `page`, `transfer`, or the token of a card.
 fn card_of(form: &Form) -> Result<&str, Problem> {
     let card = form.text("card");
     let missing = || Problem::new(Code::UnknownCard, "no card was chosen").with("field", "card");

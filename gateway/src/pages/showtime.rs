@@ -113,7 +113,10 @@ async fn draw(
         Some((_, hold)) => order.hold == hold,
         None => refused.is_none() && order.state == OrderState::PendingPayment,
     };
-    if let Some(order) = scene.standing.orders.iter().rev().find(is_due) {
+    // A transfer takes days, in which the buyer may want more seats.
+    if let Some(order) = scene.standing.orders.iter().rev().find(is_due)
+        && (of_checkout.is_some() || !desk.awaits_transfer(order.order).await)
+    {
         return visit.go_on(&order_path(order.order), None, None);
     }
     visit.note_queue(id, turns::is_under_way(&scene.standing));
@@ -133,7 +136,7 @@ async fn draw(
         (Some(hold), _) if wants_to_pay => {
             let typed = refused.as_ref().map(|refused| (refused.form, &refused.problem));
             visit.path = pay_path_of(id);
-            (View::Checkout(checkout::checkout(&mut visit, &scene, hold, typed)), None)
+            (View::Checkout(checkout::checkout(&mut visit, &scene, hold, typed).await), None)
         }
         (_, Some((checkout, retake))) => {
             visit.details.pay.until = of_checkout.and_then(|(form, _)| form.parsed("until")).unwrap_or_default();

@@ -52,6 +52,8 @@ pub(super) struct Visit {
     pub(super) about: Option<ShowtimeId>,
     /// What was typed at a checkout that was left.
     pub(super) typed: Option<TypedBefore>,
+    /// When the request came.
+    pub(super) began: Instant,
     session: Session,
     /// The showtimes for which this browser waits, the newest first, and whether its cookie has to change.
     queues: Vec<ShowtimeId>,
@@ -79,9 +81,14 @@ pub(super) enum Confirmation {
     Extended,
     Canceled,
     Staying,
+    /// The order was made, but its payment could not begin.
+    ProviderDown,
+    ProviderRefuses,
 }
 
-const CONFIRMATIONS: [(&str, Confirmation); 5] = [
+const CONFIRMATIONS: [(&str, Confirmation); 7] = [
+    ("down", Confirmation::ProviderDown),
+    ("refused", Confirmation::ProviderRefuses),
     ("staying", Confirmation::Staying),
     ("left", Confirmation::Left),
     ("released", Confirmation::Released),
@@ -97,6 +104,8 @@ impl From<Confirmation> for Notice {
             Confirmation::Extended => Self::Extended,
             Confirmation::Canceled => Self::Canceled,
             Confirmation::Staying => Self::Staying,
+            Confirmation::ProviderDown => Self::ProviderDown,
+            Confirmation::ProviderRefuses => Self::ProviderRefuses,
         }
     }
 }
@@ -114,7 +123,7 @@ impl FromRequestParts<Arc<Desk>> for Visit {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, desk: &Arc<Desk>) -> Result<Self, Problem> {
-        let site = desk.site();
+        let (site, began) = (desk.site(), Instant::now());
         let mut cookies = Vec::new();
         let mut session = Session::default();
         let caller = if parts.headers.contains_key(header::AUTHORIZATION) {
@@ -157,6 +166,7 @@ impl FromRequestParts<Arc<Desk>> for Visit {
             details: Box::default(),
             about: None,
             typed: TypedBefore::read(&parts.headers, &site),
+            began,
             session,
             queues: session::kept_queues(&parts.headers, &site),
             have_queues_changed: false,
@@ -196,6 +206,11 @@ impl Visit {
             self.queues.splice(..0, is_in.then_some(showtime));
             self.have_queues_changed = true;
         }
+    }
+
+    /// Whether the last form has left a message for this page.
+    pub(super) fn has_message(&self) -> bool {
+        self.confirmation.is_some()
     }
 
     /// The payment of this order whose outcome was not known.

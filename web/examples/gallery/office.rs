@@ -8,7 +8,7 @@ use vestibule_web::views::{
 };
 
 /// A new sample like the one called `base`.
-fn like<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut Sample {
+pub(super) fn like<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut Sample {
     let sample = samples.iter().find(|sample| sample.name == base).unwrap_or_else(|| panic!("no sample {base}"));
     samples.push(Sample { name: format!("{base}-{what}"), ..sample.clone() });
     samples.last_mut().expect("it was just added")

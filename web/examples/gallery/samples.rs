@@ -12,6 +12,8 @@ mod choosing;
 mod cluster;
 #[path = "details.rs"]
 mod details;
+#[path = "money.rs"]
+mod money;
 #[path = "office.rs"]
 mod office;
 #[path = "planner.rs"]
@@ -149,6 +151,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     turns::add_all(&mut samples);
     choosing::add_all(&mut samples);
     office::add_all(&mut samples);
+    money::add_all(&mut samples);
     samples
 }
 

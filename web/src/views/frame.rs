@@ -153,6 +153,12 @@ pub enum Notice {
     Incomplete,
     /// Another tab has changed the seats since the page to pay was opened (`hold_changed`).
     HoldChanged,
+    /// The buyer has left the provider's page without paying.
+    PaymentUnfinished,
+    /// The payment provider does not answer. Nothing was charged (`provider_unavailable`).
+    ProviderDown,
+    /// The payment provider does not take this payment (`payment_refused`).
+    ProviderRefuses,
 }
 
 /// A refusal, as the API reports it.
@@ -199,6 +205,8 @@ impl From<Fault> for Notice {
             "draw_announced" => Self::DrawAnnounced,
             "hold_changed" => Self::HoldChanged,
             "no_leader" | "overloaded" | "unavailable" | "upgrading" | "at_capacity" | "disk_full" => Self::Busy,
+            "provider_unavailable" => Self::ProviderDown,
+            "payment_refused" => Self::ProviderRefuses,
             "outcome_unknown" => Self::Unknown,
             "short_of_memory" => Self::ShortOfMemory,
             _ => Self::Other,

@@ -12,6 +12,7 @@ mod draw;
 mod frame;
 mod house;
 mod line;
+mod money;
 mod order;
 mod planner;
 mod problem;
@@ -37,6 +38,10 @@ pub use draw::{DrawPage, DrawState, Entrants, MyNumber, Randomness};
 pub use frame::{Fault, Frame, Language, Notice};
 pub use house::{Console, Evening, Evenings, Figures, LineFigures, LineOrder, SaleState, SignIn, Undo};
 pub use line::{Message, OtherShowtime, Place, PlaceLink, PriceGroup, Stand, StandInLine};
+pub use money::{
+    Awaited, Invoice, LedgerPart, MoneyPage, MoneyRow, OrderBooks, OwingRow, PaidElsewhere, PayoutPage, PayoutRow,
+    SandboxPage, StatementPage, StatementRow, Unreadable, Ways,
+};
 pub use order::{
     Checkout, FieldProblem, MoneyBack, MyTickets, Order, OrderCard, OrderLine, OrderState, Pass, PassState, Pay,
     PlacePage, TestCard, Typed,
@@ -110,4 +115,14 @@ pub enum View {
     ChangeShow(ChangeShow),
     /// What buyers read of a show (`/organiser/showtimes/{showtime}/about`).
     DescribeShow(DescribeShow),
+    /// A payment in the sandbox (`/sandbox/{reference}`).
+    Sandbox(SandboxPage),
+    /// Back from paying, in another browser than the buyer's (`/paid/{order}/{payment}`).
+    PaidElsewhere(PaidElsewhere),
+    /// The books of a house (`/organiser/money`).
+    Money(MoneyPage),
+    /// A bank statement that was loaded (`POST /organiser/money/statement`).
+    Statement(StatementPage),
+    /// A payout list that was compared (`POST /organiser/money/payout`).
+    Payout(PayoutPage),
 }

@@ -123,6 +123,7 @@ async fn draw(
     // If this fails, only the areas are missing.
     visit.details.areas =
         desk.see_areas(caller, id).await.into_iter().flatten().map(super::seats::area_places).collect();
+    visit.details.office.payments_max = desk.abilities_of(showtime.info.organisation).per_minute;
     visit.details.successor = successor.map(|successor| successor.to_string());
     (visit.details.seen, visit.details.theirs) = (seen, theirs);
     let status = match (&refused, form) {

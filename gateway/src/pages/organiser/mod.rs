@@ -6,6 +6,7 @@
 //! settings of a sale that can be changed later. `seen`: tells of changes that somebody else has made meanwhile.
 //! `change`: moves, reprices or cancels a showtime, and `about`: what buyers read of it; both send only what was `edited`.
 //! `called_off`: where pages lead after a cancellation. `demand`: how far buyers got and how fast shows sold.
+//! `money`: the ledger, and what staff book. `order_books`: the money of one order. `transfer_terms`: how long orders wait.
 
 pub(super) mod about;
 mod called_off;
@@ -17,7 +18,9 @@ mod edited;
 pub(super) mod evenings;
 mod fields;
 mod figures;
+pub(super) mod money;
 pub(super) mod order;
+mod order_books;
 pub(super) mod orders;
 pub(super) mod planner;
 mod question;
@@ -27,3 +30,4 @@ pub(super) mod seats;
 mod seen;
 pub(super) mod sign_in;
 pub(super) mod terms;
+mod transfer_terms;

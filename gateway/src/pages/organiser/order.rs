@@ -1,5 +1,7 @@
 //! One order, for organisers who help its buyer: its history, refunds, another address, a link to the tickets.
 
+use super::edited::Refused;
+use super::order_books::books;
 use super::orders::standing;
 use super::question::{ask, refund_row};
 use super::seen::{Field, marks, take_in};
@@ -23,13 +25,13 @@ use vestibule_web::views::{
     Fact, FieldProblem, Happened, HouseOrder, Moment, Noted, OrderDone, SavedField, TicketLink, Typed,
 };
 
-fn path_of(id: OrderId) -> String {
+pub(super) fn path_of(id: OrderId) -> String {
     format!("/organiser/orders/{id}")
 }
 
 /// What a page shows besides the order itself.
 #[derive(Default)]
-struct Extras {
+pub(super) struct Extras<'a> {
     done: Option<OrderDone>,
     link: Option<TicketLink>,
     /// Address and name as they were typed, if they were not saved.
@@ -39,6 +41,16 @@ struct Extras {
     /// Whether something was refunded since the page was opened.
     is_outdated: bool,
     refused: Option<Problem>,
+    /// A form that books money, if it was refused.
+    unbooked: Option<Refused<'a>>,
+    /// What has become of such a form: the end of the id of a text that begins with `book-done-`.
+    booked: Option<&'a str>,
+}
+
+impl<'a> Extras<'a> {
+    pub(super) fn of_booking(unbooked: Refused<'a>, booked: Option<&'a str>, refused: Option<Problem>) -> Self {
+        Self { unbooked: Some(unbooked), booked, refused, ..Self::default() }
+    }
 }
 
 /// `GET /organiser/orders/{order}`
@@ -50,7 +62,8 @@ pub(crate) async fn show_one(
 ) -> Result<Response, Problem> {
     visit.details.ticket.renewed = query.text("renewed").is_some();
     let done = query.text("did").and_then(|did| OrderDone::ALL.into_iter().find(|done| done.as_str() == did));
-    draw(id, caller, visit, Extras { done, ..Extras::default() }).await
+    let booked = query.text("booked").filter(|what| ["transfer", "own", "cancel"].contains(what));
+    draw(id, caller, visit, Extras { done, booked, ..Extras::default() }).await
 }
 
 /// `POST /organiser/orders/{order}/refund`: refunds the selected seats and places, or everything. The first request
@@ -161,16 +174,27 @@ fn go_on(visit: Visit, id: OrderId, done: OrderDone, index: u64) -> Result<Respo
     visit.go_on(&format!("{}?did={}", path_of(id), done.as_str()), Some((id.group(), index)), None)
 }
 
-async fn draw(id: OrderId, caller: Caller, mut visit: Visit, extras: Extras) -> Result<Response, Problem> {
+pub(super) async fn draw(
+    id: OrderId,
+    caller: Caller,
+    mut visit: Visit,
+    extras: Extras<'_>,
+) -> Result<Response, Problem> {
     let desk = visit.desk.clone();
     visit.path = path_of(id);
-    let (OrderHere { order, name, showtime }, refunded) = patiently(|| desk.see_bought(caller, id)).await?;
+    let (here, refunded) = patiently(|| desk.see_bought(caller, id)).await?;
+    let found = patiently(|| desk.see_money(&here, false)).await?;
+    let OrderHere { order, name, showtime } = here;
     let bill = bill_of(&desk, &showtime).await;
     let show = show(&showtime, bill.as_deref());
     let zone = show.starts_at.zone.clone();
     let at = |at: Timestamp| moment(at, zone.as_deref());
     let returned = write_places(&refunded, &showtime.layout);
     let mut history = happened(&order, returned, &at);
+    // A part payment counts as owed until the rest has come.
+    history.retain(|happened| found.transfer.is_none() || !matches!(happened.what, Fact::Due { .. }));
+    let is_unbooked = extras.unbooked.is_some();
+    visit.details.office.books = Some(books(&found, zone.as_deref(), extras.unbooked, extras.booked));
     if let Some(place) = desk.place_before(&order).await {
         history.insert(0, Happened { what: Fact::CameIn { place }, at: None });
     }
@@ -221,7 +245,8 @@ async fn draw(id: OrderId, caller: Caller, mut visit: Visit, extras: Extras) -> 
     let status = match &extras.refused {
         Some(problem) => problem.status(),
         None if visit.details.theirs.is_some() => StatusCode::PRECONDITION_FAILED,
-        None if extras.is_outdated => StatusCode::CONFLICT,
+        None if is_unbooked && extras.booked.is_none() => StatusCode::UNPROCESSABLE_ENTITY,
+        None if extras.is_outdated || is_unbooked => StatusCode::CONFLICT,
         None => StatusCode::OK,
     };
     let settings = FrameSettings {

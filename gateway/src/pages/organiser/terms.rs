@@ -2,9 +2,11 @@
 //! for choosing and paying. The form is turned into the body of `PATCH /showtimes/{id}/sale`, so both have the same
 //! checks.
 
+use super::edited::Refused;
 use super::fields::{Wrongs, number, typed};
 use super::planner::clock::Clock;
 use super::seen::{Field, marks, take_in};
+use super::transfer_terms;
 use crate::desk::{Desk, SaleChange};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
@@ -55,7 +57,8 @@ pub(crate) async fn show_terms(
     query: Query,
 ) -> Result<Response, Problem> {
     visit.details.office.is_for_all_dates = query.text("done") == Some("all");
-    draw(id, caller, visit, query.text("done").is_some(), Extras::default()).await
+    let extras = Extras { is_offer_saved: query.text("transfers").is_some(), ..Extras::default() };
+    draw(id, caller, visit, query.text("done").is_some(), extras).await
 }
 
 /// What a page shows besides the settings, if its form was refused.
@@ -66,6 +69,9 @@ struct Extras<'a> {
     problem: Option<Problem>,
     /// What somebody else has changed since the page was opened.
     theirs: Option<Vec<SavedField>>,
+    /// The form for transfers, if that was refused.
+    offer: Option<Refused<'a>>,
+    is_offer_saved: bool,
 }
 
 /// `POST /organiser/showtimes/{id}/sale`
@@ -103,7 +109,7 @@ pub(crate) async fn change(
             let field = problem.member("field").and_then(Value::as_str).unwrap_or_default();
             let of_form = FIELDS.iter().filter(|(name, _, _)| *name == field);
             let wrong = of_form.map(|(_, name, wrong)| ((*name).to_owned(), *wrong)).collect();
-            let extras = Extras { form: Some(&both), wrong, problem: Some(problem), theirs: None };
+            let extras = Extras { form: Some(&both), wrong, problem: Some(problem), ..Extras::default() };
             draw(id, caller, visit, false, extras).await
         }
     }
@@ -171,6 +177,27 @@ pub(crate) async fn count_addresses(
         Ok(_) => visit.go_on(&format!("/organiser/showtimes/{id}/sale?done=1"), None, None),
         Err(problem) => draw(id, caller, visit, false, Extras { problem: Some(problem), ..Extras::default() }).await,
     }
+}
+
+/// `POST /organiser/showtimes/{id}/sale/transfers`: offers transfers, or with `stop` no longer.
+pub(crate) async fn offer_transfers(
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    visit: Visit,
+    form: Form,
+) -> Result<Response, Problem> {
+    let desk = visit.desk.clone();
+    let (showtime, bill) = patiently(|| desk.own_show_now(caller, id)).await?;
+    let clock = Clock::of(bill.zone(showtime.info.venue));
+    let terms = (!form.has("stop")).then(|| transfer_terms::read(&form, &showtime, &clock, desk.clock.now()));
+    let extras = match terms.transpose() {
+        Ok(terms) => match patiently(|| desk.offer_transfer(caller, id, &form.key, terms)).await {
+            Ok(_) => return visit.go_on(&format!("/organiser/showtimes/{id}/sale?transfers=1#transfers"), None, None),
+            Err(problem) => Extras { problem: Some(problem), ..Extras::default() },
+        },
+        Err(wrong) => Extras { offer: Some(Refused { form: &form, wrong }), ..Extras::default() },
+    };
+    draw(id, caller, visit, false, extras).await
 }
 
 /// The changed settings, as the API names them. Fields that were not edited are left out: they show whole minutes, and
@@ -283,7 +310,7 @@ async fn draw(
     caller: Caller,
     mut visit: Visit,
     done: bool,
-    Extras { form, wrong, problem, theirs }: Extras<'_>,
+    Extras { form, wrong, problem, theirs, offer, is_offer_saved }: Extras<'_>,
 ) -> Result<Response, Problem> {
     let desk = visit.desk.clone();
     visit.path = format!("/organiser/showtimes/{id}/sale");
@@ -300,7 +327,7 @@ async fn draw(
     let status_code = match &problem {
         Some(problem) => problem.status(),
         None if theirs.is_some() => StatusCode::PRECONDITION_FAILED,
-        None if wrong.is_empty() => StatusCode::OK,
+        None if wrong.is_empty() && offer.is_none() => StatusCode::OK,
         None => StatusCode::UNPROCESSABLE_ENTITY,
     };
     let view = SaleTerms {
@@ -318,6 +345,9 @@ async fn draw(
     };
     visit.details.office.other_dates = bill.as_deref().map_or(0, |bill| other_dates(&desk, id, bill).len() as u64);
     visit.details.office.is_for_all_dates |= form.is_some_and(|form| !form.text("all").is_empty());
+    let (offered, has_account) = patiently(|| desk.see_transfer_terms(caller, id)).await?;
+    let transfers = transfer_terms::fields(offered, (&showtime, &clock), offer, is_offer_saved);
+    visit.details.office.transfers = Some((transfers, has_account));
     visit.details.by_address = patiently(|| desk.limits_by_address(id)).await?;
     (visit.details.seen, visit.details.theirs) = (marks(&fields(&status, &clock)), theirs);
     let notice = problem.as_ref().filter(|_| view.wrong.is_empty()).and_then(notice_of);

@@ -1,6 +1,6 @@
 //! More for the pages of organisers.
 
-use crate::views::{Moment, Money, Show, SoldBy};
+use crate::views::{Forms, Moment, Money, OrderBooks, Show, SoldBy};
 use serde::Serialize;
 
 /// More for the pages of organisers.
@@ -35,6 +35,12 @@ pub struct OfficeDetails {
     pub is_for_all_dates: bool,
     /// Terms: those whose limits could not be changed.
     pub failed_dates: Vec<Moment>,
+    /// Terms: the form for transfers, and whether the house has a bank account.
+    pub transfers: Option<(Forms, bool)>,
+    /// Console: how many payments a minute the provider takes.
+    pub payments_max: Option<u32>,
+    /// One order: its money.
+    pub books: Option<OrderBooks>,
 }
 
 /// How far the buyers of a showtime got, and how fast it sold.

@@ -1,5 +1,6 @@
 //! More for the pages on which buyers pay.
 
+use crate::views::{Awaited, Ways};
 use serde::Serialize;
 
 /// More for the pages on which buyers pay.
@@ -18,6 +19,16 @@ pub struct PayDetails {
     pub may_insist: bool,
     /// What the visitor has bought for this showtime.
     pub bought: Option<Bought>,
+    /// How the buyer can pay. Without it there are only the test cards.
+    pub ways: Option<Ways>,
+    /// What the order waits for. It takes the place of the form that pays.
+    pub awaited: Option<Awaited>,
+    /// Whether money may still arrive for an order that has ended.
+    pub may_arrive: bool,
+    /// Why money has bought no tickets: `late` or `canceled`.
+    pub unbought: Option<&'static str>,
+    /// How a refund stands, if that is worth a word: `pending`, `failed` or `by_hand`.
+    pub repayment: Option<&'static str>,
 }
 
 /// Why seats are no longer held.

@@ -1,0 +1,39 @@
+//! The form in which organisers say how long the orders of a sale wait for a transfer.
+
+use super::edited::{Refused, Wrongs, forms};
+use super::planner::clock::Clock;
+use crate::mirror::Showtime;
+use crate::pages::form::Form;
+use std::collections::BTreeMap;
+use vestibule_engine::{Millis, TRANSFER_DAYS_MAX, Timestamp, TransferTerms};
+use vestibule_web::views::Forms;
+
+const DAY: u64 = 24 * 60 * 60 * 1_000;
+/// What a new form suggests: a week to pay, and two days in which the seats of those who did not can still be sold.
+const USUAL_DAYS: u32 = 7;
+const USUAL_BEFORE_START: u64 = 2 * DAY;
+
+pub(super) fn read(form: &Form, showtime: &Showtime, clock: &Clock, now: Timestamp) -> Result<TransferTerms, Wrongs> {
+    let days = form.parsed("days").filter(|days| (1..=TRANSFER_DAYS_MAX).contains(days));
+    let until = clock.read(form.text("until"), "first", &[]).ok();
+    let until = until.filter(|until| (now + Millis(DAY)..=showtime.starts_at()).contains(until));
+    let wrong = [days.is_none().then_some(("days", "number")), until.is_none().then_some(("until", "until"))];
+    let wrong = || wrong.into_iter().flatten().map(|(name, why)| (name.to_owned(), why)).collect();
+    days.zip(until).map(|(days, until)| TransferTerms { days, until }).ok_or_else(wrong)
+}
+
+pub(super) fn fields(
+    terms: Option<TransferTerms>,
+    (showtime, clock): (&Showtime, &Clock),
+    refused: Option<Refused<'_>>,
+    is_done: bool,
+) -> Forms {
+    let usual =
+        TransferTerms { days: USUAL_DAYS, until: Timestamp(showtime.starts_at().0.saturating_sub(USUAL_BEFORE_START)) };
+    let (TransferTerms { days, until }, offered) = (terms.unwrap_or(usual), if terms.is_some() { "yes" } else { "" });
+    let mut forms = forms(BTreeMap::new(), refused, is_done.then_some("transfers"));
+    for (name, text) in [("days", days.to_string()), ("until", clock.write(until)), ("offered", offered.to_owned())] {
+        forms.values.entry(name.to_owned()).or_insert(text);
+    }
+    forms
+}

@@ -1,0 +1,45 @@
+//! The page of the sandbox, which stands in for that of a payment provider.
+
+use super::form::Form;
+use super::values::{money, order_number};
+use super::visit::{FrameSettings, Visit, patiently};
+use crate::desk::return_path;
+use crate::http::problem::Problem;
+use axum::extract::Path;
+use axum::response::Response;
+use http::StatusCode;
+use vestibule_payments::Status;
+use vestibule_payments::sandbox::{Choice, PAGES};
+use vestibule_web::View;
+use vestibule_web::views::SandboxPage;
+
+/// `GET /sandbox/{reference}`
+pub(super) async fn show(Path(reference): Path<String>, visit: Visit) -> Result<Response, Problem> {
+    draw(&reference, visit, None).await
+}
+
+/// `POST /sandbox/{reference}`: `bank` only asks again, as a bank does.
+pub(super) async fn choose(Path(reference): Path<String>, visit: Visit, form: Form) -> Result<Response, Problem> {
+    if form.text("action") == "bank" {
+        return draw(&reference, visit, Some(&form)).await;
+    }
+    let [notices, refunds] = ["notices", "refunds"].map(|name| Some(form.text(name)).filter(|text| !text.is_empty()));
+    let choice = Choice::named(form.text("action"), notices, refunds);
+    let choice = choice.map_err(|field| Problem::malformed(format!("{field}: the sandbox has no such choice")))?;
+    let found = patiently(|| visit.desk.test_payment(&reference, Some(choice))).await?;
+    let own = format!("{PAGES}{}-{}", found.order, found.payment);
+    visit.go_on(&if form.has("stay") { own } else { return_path(found.order, found.payment) }, None, None)
+}
+
+async fn draw(reference: &str, visit: Visit, asked: Option<&Form>) -> Result<Response, Problem> {
+    let found = patiently(|| visit.desk.test_payment(reference, None)).await?;
+    let [notices, refunds] = ["notices", "refunds"].map(|name| asked.map_or("", |form| form.text(name)).to_owned());
+    let step = match (&found.status, asked) {
+        (Status::Open, None) => "open",
+        (Status::Open, Some(_)) => "bank",
+        _ => "over",
+    };
+    let (number, back_href) = (order_number(found.order), return_path(found.order, found.payment));
+    let view = View::Sandbox(SandboxPage { number, amount: money(found.amount), step, notices, refunds, back_href });
+    visit.page(StatusCode::OK, &view, FrameSettings::default()).await
+}

@@ -1,0 +1,228 @@
+//! Money: payments that take their time, transfers, the sandbox, and the books.
+
+use super::office::like;
+use super::{DAY, HOUR, OPENING, Sample, euros, moment};
+use vestibule_web::View;
+use vestibule_web::views::{
+    Awaited, Forms, Invoice, LedgerPart, MoneyPage, MoneyRow, Notice, OrderBooks, OrderState, OwingRow, PaidElsewhere,
+    PayoutPage, PayoutRow, SandboxPage, StatementPage, StatementRow, Unreadable, Ways,
+};
+
+const REFERENCE: &str = "RF18 5390 0754 7034";
+const OWES: [&str; 5] = ["by_hand", "failed", "pending", "asked", "part"];
+
+pub(super) fn add_all(samples: &mut Vec<Sample>) {
+    of_buyers(samples);
+    of_the_books(samples);
+    of_files(samples);
+    of_a_sale(samples);
+}
+
+/// The name of the first sample of an order in such a state.
+fn order_that(samples: &[Sample], is: fn(&OrderState) -> bool) -> String {
+    let found = samples.iter().find(|sample| matches!(&sample.view, View::Order(order) if is(&order.state)));
+    found.expect("a sample in this state").name.clone()
+}
+
+fn page(samples: &mut Vec<Sample>, base: &str, name: &str, path: &str, view: View) {
+    let sample = like(samples, base, "");
+    (sample.name, sample.view, sample.frame.path) = (name.to_owned(), view, path.to_owned());
+}
+
+fn order() -> (String, String) {
+    ("order_8F3K22".to_owned(), "1-0042".to_owned())
+}
+
+fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&str>) -> Forms {
+    let mut forms = Forms::default();
+    forms.values = values.iter().map(|&(name, text)| (name.to_owned(), text.to_owned())).collect();
+    forms.wrong = wrong.iter().map(|&(name, why)| (name.to_owned(), why)).collect();
+    forms.done = done.map(str::to_owned);
+    forms
+}
+
+fn of_buyers(samples: &mut Vec<Sample>) {
+    let ways = Ways { has_page: true, is_test: false, transfer_by: Some(moment(OPENING + 7 * DAY)) };
+    for (what, ways) in [("ways", ways), ("no-way", Ways::default())] {
+        let sample = like(samples, "checkout", what);
+        sample.details.pay.ways = Some(ways);
+        if let View::Checkout(checkout) = &mut sample.view {
+            checkout.pay.cards.clear();
+        }
+    }
+    let to_pay = order_that(samples, |state| matches!(state, OrderState::ToPay { .. }));
+    let notices = [
+        ("unfinished", Notice::PaymentUnfinished),
+        ("down", Notice::ProviderDown),
+        ("refused", Notice::ProviderRefuses),
+    ];
+    for (what, notice) in notices {
+        like(samples, &to_pay, what).frame.notice = Some(notice);
+    }
+    if let View::Order(order) = &mut like(samples, &to_pay, "mismatch").view {
+        order.back = vec![super::back(19, false)];
+    }
+    let fields = [("accountHolder", "City Theatre"), ("iban", "DE89 3704 0044 0532 0130 00"), ("bic", "COBADEFFXXX")];
+    let invoice = Invoice {
+        fields: fields
+            .into_iter()
+            .chain([("reference", REFERENCE)])
+            .map(|(name, text)| (name, text.to_owned()))
+            .collect(),
+        code: Some(
+            "BCD\n002\n1\nSCT\n\nCity Theatre\nDE89370400440532013000\nEUR190.00\n\nRF18539007547034".to_owned(),
+        ),
+        amount: euros(190),
+        arrived: euros(0),
+        placed_at: moment(OPENING),
+        pay_by: moment(OPENING + 7 * DAY),
+    };
+    let part = Invoice { fields: Vec::new(), code: None, amount: euros(90), arrived: euros(100), ..invoice.clone() };
+    let url = || "https://pay.example/session".to_owned();
+    for (what, awaited) in [
+        ("leaving", Awaited::Leaving { url: url() }),
+        ("checking", Awaited::Checking { url: url() }),
+        ("pending", Awaited::Pending),
+        ("transfer", Awaited::Transfer(Box::new(invoice))),
+        ("transfer-part", Awaited::Transfer(Box::new(part))),
+    ] {
+        let sample = like(samples, &to_pay, what);
+        (sample.details.pay.awaited, sample.details.ticket.number) = (Some(awaited), order().1);
+        sample.frame.renew_after = (what == "pending").then_some(10);
+    }
+    let expired = order_that(samples, |state| *state == OrderState::Expired);
+    like(samples, &expired, "may-arrive").details.pay.may_arrive = true;
+    let refunding = order_that(samples, |state| matches!(state, OrderState::Refunded(back) if !back.done));
+    for (repayment, unbought) in [("pending", Some("late")), ("failed", Some("canceled")), ("by_hand", None)] {
+        let pay = &mut like(samples, &refunding, repayment).details.pay;
+        (pay.repayment, pay.unbought) = (Some(repayment), unbought);
+    }
+    for step in ["open", "bank", "over"] {
+        let (notices, refunds, back_href) = ("late".to_owned(), "arrive".to_owned(), "/paid/order_1/pay_1".to_owned());
+        let view =
+            View::Sandbox(SandboxPage { number: order().1, amount: euros(190), step, notices, refunds, back_href });
+        page(samples, "checkout", &format!("sandbox-{step}"), "/sandbox/order_1-pay_1", view);
+    }
+    for state in ["paid", "pending", "unpaid"] {
+        let view = View::PaidElsewhere(PaidElsewhere { number: order().1, state });
+        page(samples, "checkout", &format!("elsewhere-{state}"), "/paid/order_1/pay_1", view);
+    }
+}
+
+fn rows() -> Vec<MoneyRow> {
+    let all = [
+        ("payment", "done", "stripe", 190, "pi_3QxT7bLkdIwHu7ix0Zr8Kq2M"),
+        ("payment", "ended", "transfer", 72, "Ann Byrne"),
+        ("refund", "pending", "cash", -46, "Receipt 114"),
+        ("bounce", "failed", "card", 72, ""),
+        ("dispute", "open", "sandbox", -190, ""),
+        ("disputeWon", "done", "stripe", 190, "dp_1QxT7bLkdIwHu7ix"),
+        ("outsideRefund", "done", "stripe", -20, "re_3QxT7bLkdIwHu7ix"),
+    ];
+    let row = |(kind, state, way, amount, reference): (_, _, &str, _, &str)| {
+        let (way, reference) = (way.to_owned(), reference.to_owned());
+        MoneyRow { at: moment(OPENING + HOUR), kind, state, way, amount: euros(amount), order: order(), reference }
+    };
+    all.map(row).into()
+}
+
+fn of_the_books(samples: &mut Vec<Sample>) {
+    let sums = [(Some("stripe"), [48_210, 912, 190]), (Some("transfer"), [3_620, 72, 0]), (None, [51_830, 984, 190])];
+    let sum = |(way, [paid, back, taken]): (Option<&str>, [i64; 3])| {
+        (way.map(str::to_owned), [paid, back, taken, paid - back - taken].map(euros))
+    };
+    let ledger = LedgerPart {
+        zone: "Europe/Vienna".to_owned(),
+        query: "from=2027-01-01&to=2027-01-31".to_owned(),
+        sums: sums.map(sum).into(),
+        ways: vec!["stripe".to_owned(), "transfer".to_owned()],
+        rows: rows(),
+        count: 812,
+    };
+    let owing =
+        OWES.map(|state| OwingRow { order: order(), email: "ann@example.org".to_owned(), amount: euros(72), state });
+    let values = [
+        ("from", "2027-01-01"),
+        ("to", "2027-01-31"),
+        ("accountHolder", "City Theatre"),
+        ("iban", "DE89370400440532013000"),
+    ];
+    let full = MoneyPage {
+        forms: forms(&values, &[], Some("bank")),
+        ledger: Some(ledger.clone()),
+        owing: owing.into(),
+        owing_more: 12,
+        organisation: "org_5TQ0A7".to_owned(),
+        account: Some(("stripe".to_owned(), true)),
+        unreadable: None,
+    };
+    let ledger = Some(LedgerPart { rows: Vec::new(), count: 0, ..ledger });
+    let empty = MoneyPage { forms: Forms::default(), ledger, owing: Vec::new(), account: None, ..full.clone() };
+    let wrong = forms(&values, &[("from", "span"), ("to", "day"), ("iban", "iban"), ("bic", "bic")], None);
+    let mut all = vec![("books", full), ("wrong", MoneyPage { forms: wrong, ledger: None, ..empty.clone() })];
+    for why in ["format", "date", "amount", "text", "currency", "line", "long"] {
+        let unreadable = Some(Unreadable { of: "statement", why: why.to_owned(), line: 14 });
+        all.push((why, MoneyPage { unreadable, ..empty.clone() }));
+    }
+    for (name, view) in all {
+        page(samples, "house-report", &format!("money-{name}"), "/organiser/money", View::Money(view));
+    }
+
+    let values = [("booked", "1"), ("arrived", "90.00"), ("returned", "72.00")];
+    for (state, done) in OWES.into_iter().zip(["transfer", "own", "cancel", "outdated", "busy"]) {
+        let wrong: &[_] = if state == "asked" { &[("arrived", "amount"), ("returned", "more")] } else { &[] };
+        let transfer =
+            ["asked", "part"].contains(&state).then(|| (REFERENCE.to_owned(), euros(90), moment(OPENING + 7 * DAY)));
+        let sample = like(samples, "house-order", state);
+        sample.details.office.books = Some(OrderBooks {
+            rows: rows(),
+            transfer,
+            owes: Some((euros(72), state)),
+            forms: forms(&values, wrong, Some(done)),
+        });
+        if let (View::HouseOrder(order), "part") = (&mut sample.view, state) {
+            (order.standing, order.left) = (vestibule_web::views::Standing::ToPay, None);
+        }
+    }
+}
+
+fn of_files(samples: &mut Vec<Sample>) {
+    let results = ["unknown", "unknown", "part", "toReturn", "overpaid", "paid", "bookedBefore", "assigned"];
+    let rows = results.into_iter().enumerate().map(|(at, result)| StatementRow {
+        day: moment(OPENING),
+        amount: euros(190),
+        payer: "Ann Byrne".to_owned(),
+        text: if at < 2 { "Tickets for Saturday" } else { REFERENCE }.to_owned(),
+        result,
+        order: (at >= 2).then(order),
+        carried: if at < 2 { "line" } else { "" }.to_owned(),
+        refused: (at == 1).then(|| "1-9999".to_owned()),
+    });
+    let counts = vec![("unknown", 2), ("part", 1), ("paid", 340)];
+    let loaded = StatementPage { counts, rows: rows.collect(), more: 40, others: 7 };
+    for (name, view) in [("statement", loaded), ("statement-empty", StatementPage::default())] {
+        page(samples, "house-report", name, "/organiser/money", View::Statement(view));
+    }
+    let rows = ["differs", "unknown", "missing", "same", "account"].map(|result| PayoutRow {
+        label: "charge pi_3QxT7bLkdIwHu7ix0Zr8Kq2M".to_owned(),
+        result,
+        theirs: (result != "missing").then(|| (12, euros(190), euros(3))),
+        ours: (!["unknown", "account"].contains(&result))
+            .then(|| (order(), euros(if result == "differs" { 72 } else { 190 }))),
+    });
+    let view =
+        PayoutPage { sums: vec![[48_210, 930, 47_280].map(euros)], differences: 3, rows: rows.into(), more: 312 };
+    page(samples, "house-report", "payout", "/organiser/money", View::Payout(view));
+}
+
+fn of_a_sale(samples: &mut Vec<Sample>) {
+    let values = [("offered", "yes"), ("days", "7"), ("until", "2027-03-10T12:00")];
+    for (what, forms, has_account) in [
+        ("transfers", forms(&values, &[], Some("transfers")), true),
+        ("transfers-wrong", forms(&values[1..], &[("until", "until")], None), true),
+        ("no-account", Forms::default(), false),
+    ] {
+        like(samples, "organiser-terms", what).details.office.transfers = Some((forms, has_account));
+    }
+    like(samples, "organiser-live-early", "too-fast").details.office.payments_max = Some(60);
+}

@@ -1,0 +1,165 @@
+## Die Bücher
+
+money = Geld
+money-back = Zurück zu „Geld“
+money-ledger = Journal
+money-zone = Tage in { $zone }
+amend-from = Erster Tag
+amend-to = Letzter Tag
+amend-wrong-day = Bitte geben Sie ein Datum ein, das nicht in der Zukunft liegt.
+amend-wrong-span = Bitte wählen Sie einen ersten Tag vor dem letzten, mit höchstens 200.000 Zeilen dazwischen.
+money-way = Zahlungsart
+money-all-ways = Alle
+money-way-transfer = Überweisung
+money-way-cash = Bar
+money-way-card = Kreditkarte
+money-way-sandbox = Testzahlungen
+money-look = Anzeigen
+money-paid = Bezahlt
+money-refunded = Erstattet
+money-withdrawn = Zurückgeholt
+money-net = Saldo
+money-sums-hint = „Zurückgeholt“ sind Rückbuchungen und Erstattungen, die direkt beim Zahlungsdienst gemacht wurden. In den Berichten Ihrer Vorstellungen stehen sie nicht. Gebühren stehen in seiner Auszahlungsliste.
+money-xlsx = Journal, Excel
+money-csv = Journal, CSV
+money-what = Vorgang
+money-amount = Betrag
+money-state = Stand
+money-time = Uhrzeit
+money-show = Vorstellung
+money-reference = Referenz
+money-id = Kennung
+money-kind-payment = Zahlung
+money-kind-refund = Erstattung
+money-kind-bounce = Erstattung kam zurück
+money-kind-outsideRefund = Erstattung beim Zahlungsdienst
+money-kind-dispute = Rückbuchung
+money-kind-disputeWon = Rückbuchung aufgehoben
+money-state-open = Begonnen
+money-state-pending = Unterwegs
+money-state-done = Erledigt
+money-state-failed = Fehlgeschlagen
+money-state-ended = Hinfällig
+money-newest = Das sind die neuesten { $shown } von { $count } Zeilen. Die Dateien enthalten alle.
+money-nothing = An diesen Tagen ist kein Geld geflossen.
+money-more = { $count ->
+    [one] { $count } weitere Zeile wird nicht angezeigt.
+   *[other] { $count } weitere Zeilen werden nicht angezeigt.
+}
+money-owing = Offene Erstattungen und Teilzahlungen
+money-owes-by_hand = Von Ihnen zu erstatten
+money-owes-failed = Erstattung fehlgeschlagen
+money-owes-pending = Erstattung beim Zahlungsdienst unterwegs
+money-owes-asked = Erstattung wird gesendet
+money-owes-part = Teilzahlung
+money-tools = Dateien und Konten
+money-bank = Ihre Bankverbindung
+money-bank-hint = Wer per Überweisung zahlt, sieht sie. Überweisungen bieten Sie bei jedem Termin unter „Zeiten und Limits“ an.
+amend-bic = BIC (freiwillig)
+amend-wrong-iban = Das ist keine IBAN. Bitte prüfen Sie sie Zeichen für Zeichen.
+amend-wrong-bic = Ein BIC hat 8 oder 11 Buchstaben und Ziffern.
+money-bank-button = Bankverbindung speichern
+amend-done-bank = Die Bankverbindung ist gespeichert.
+money-provider = Online-Zahlungen
+money-provider-is = Sie laufen über das Konto „{ $name }“.
+money-provider-test = Es dient zum Testen und bewegt kein echtes Geld.
+money-provider-none = Sie haben hier kein Konto bei einem Zahlungsdienst.
+money-provider-how = Wer diese Website betreibt, kann Ihr eigenes Konto bei Stripe oder Mollie anbinden. Dazu braucht es die Kennung Ihrer Organisation: { $id }
+money-file-format = Die Datei ist leer oder hat ein anderes Format. Es wurde nichts gebucht.
+money-file-date = Der Tabelle fehlt eine Spalte für das Datum. Es wurde nichts gebucht.
+money-file-amount = Der Tabelle fehlt eine Spalte für den Betrag. Es wurde nichts gebucht.
+money-file-text = Der Tabelle fehlt eine Spalte für den Verwendungszweck. Es wurde nichts gebucht.
+money-file-currency = Der Tabelle fehlt eine Spalte für die Währung. Es wurde nichts gebucht.
+money-file-line = Zeile { $line } der Datei ist nicht lesbar. Es wurde nichts gebucht.
+money-file-long = Die Datei hat mehr als { $line } Zeilen. Bitte exportieren Sie weniger Tage.
+
+## Ein Kontoauszug
+
+statement = Kontoauszug
+statement-load = Kontoauszug einlesen
+statement-hint = CAMT.053, MT940 oder CSV von Ihrer Bank. Jede Überweisung wird nur einmal gebucht. Sie können dieselben Tage also erneut einlesen.
+statement-button = Überweisungen buchen
+statement-payer = Von
+statement-unknown = Keine Bestellung gefunden
+statement-part = Teilzahlung
+statement-toReturn = Zu erstatten
+statement-overpaid = Zu viel bezahlt
+statement-paid = Bezahlt
+statement-bookedBefore = Schon gebucht
+statement-assigned = Gebucht
+statement-assign = Zeilen ohne Bestellung wurden nicht gebucht. Gehört eine zu einem Kartenkauf, tragen Sie daneben die Bestellnummer ein. Lassen Sie die anderen leer.
+statement-number = Bestellnummer
+statement-refused = Für diese Nummer lässt sie sich nicht buchen.
+statement-assign-button = Diese Zeilen buchen
+statement-empty = Dieser Auszug enthält keine Eingänge.
+statement-others = { $count ->
+    [one] { $count } Zeile wurde übersprungen: ein Ausgang oder ein vorgemerkter Umsatz.
+   *[other] { $count } Zeilen wurden übersprungen: Ausgänge und vorgemerkte Umsätze.
+}
+
+## Eine Auszahlungsliste
+
+payout = Auszahlungsliste
+payout-load = Auszahlungsliste prüfen
+payout-hint = Die CSV-Datei von Stripe oder Mollie. Wir vergleichen sie Zeile für Zeile mit dem Journal.
+payout-button = Vergleichen
+payout-differences = { $count ->
+    [0] Die Liste stimmt mit dem Journal überein.
+    [one] { $count } Zeile weicht ab.
+   *[other] { $count } Zeilen weichen ab.
+}
+payout-unchanged = Der Vergleich ändert nichts im Journal.
+payout-gross = Vor Gebühren
+payout-fees = Gebühren
+payout-net = Nach Gebühren
+payout-theirs = Zahlungsdienst
+payout-line = Zeile { $line }
+payout-same = Stimmt
+payout-differs = Anderer Betrag
+payout-unknown = Nicht im Journal
+payout-missing = Nicht in der Liste
+payout-account = Gebühr oder Auszahlung
+
+## Das Geld einer Bestellung
+
+book-rows = Zahlungen und Erstattungen
+book-transfer = Überweisung bestätigen
+book-transfer-text = Diese Bestellung wartet bis { $when } auf { $amount } mit dem Verwendungszweck { $reference }.
+book-transfer-late = Diese Bestellung wartet nicht mehr auf ihre Überweisung mit dem Verwendungszweck { $reference }. Wenn Sie jetzt eine buchen, gibt es die Plätze nur, falls sie noch verfügbar sind. Sonst zahlen Sie das Geld zurück.
+book-amount = Betrag in { $currency }
+amend-note = Notiz (freiwillig)
+amend-receipt = Referenz (freiwillig)
+amend-wrong-amount = Bitte geben Sie einen Betrag über 0 ein, etwa 45 oder 45,50.
+amend-wrong-more = Das ist mehr, als zu erstatten ist.
+book-transfer-button = Das Geld ist angekommen
+book-owes-by_hand = Kein Zahlungsdienst kann diesen Betrag senden. Zahlen Sie ihn per Überweisung oder bar, und buchen Sie ihn dann hier.
+book-owes-failed = Wir versuchen es wieder, mindestens einmal am Tag. Wenn Sie selbst zahlen, buchen Sie das sofort hier, damit nicht doppelt erstattet wird.
+book-owes-pending = Der Zahlungsdienst hat sie angenommen. Das kann Tage dauern, etwa wenn Ihr Guthaben dort nicht reicht.
+book-owes-asked = Wir beauftragen gerade den Zahlungsdienst.
+book-owes-part = Sie wird auf die Bestellung angerechnet. Kommt der Rest nicht rechtzeitig, zahlen Sie sie zurück.
+book-own = Wir haben selbst zurückgezahlt
+book-own-button = Erstattung buchen
+book-cancel-text = Die Plätze gehen wieder in den Verkauf. Geld, das angekommen ist oder noch ankommt, muss zurückgezahlt werden.
+book-done-transfer = Die Überweisung ist gebucht.
+book-done-own = Die Erstattung ist gebucht und wird nicht noch einmal gesendet.
+book-done-cancel = Die Bestellung ist storniert.
+book-done-outdated = Für diese Bestellung wurde Geld gebucht, nachdem Sie die Seite geöffnet hatten. Deshalb wurde nichts weiter gebucht. Bitte prüfen Sie die Liste unten.
+book-done-busy = Es wurde nichts gebucht: Vielleicht sendet der Zahlungsdienst diese Erstattung gerade. Bitte warten Sie seine Antwort ab, bevor Sie selbst zahlen.
+
+## Auf den Seiten eines Verkaufs
+
+terms-transfers-on = Es kann per Überweisung bezahlt werden. Die Plätze bleiben reserviert, bis Sie das Geld bestätigen oder die Frist endet.
+terms-transfers-off = Es kann nicht per Überweisung bezahlt werden. Wenn Sie das anbieten, bleiben unbezahlte Plätze tagelang reserviert. Für eine Vorstellung, die sofort ausverkauft ist, passt das nicht.
+terms-transfers-account = Tragen Sie zuerst Ihre Bankverbindung ein.
+amend-days = Zahlungsfrist in Tagen
+amend-days-hint = Von 1 bis 90.
+amend-until = Aber spätestens bis
+amend-until-hint = Einen Tag vorher endet das Angebot.
+amend-wrong-until = Bitte wählen Sie einen Termin in mehr als einem Tag und vor Beginn der Vorstellung.
+terms-transfers-offer = Überweisung anbieten
+terms-transfers-save = Fristen speichern
+terms-transfers-stop = Überweisung nicht mehr anbieten
+amend-done-transfers = Gespeichert. Bestellungen, die schon warten, behalten ihre Frist.
+org-too-fast = Die Warteschlange kann schneller einlassen, als bezahlt werden kann.
+org-too-fast-next = Sie lässt bis zu { $rate } pro Minute ein. Ihr Zahlungsdienst nimmt für alle Ihre Verkäufe zusammen etwa { $max } Zahlungen pro Minute an. Lassen Sie weniger ein, sonst müssen es manche noch einmal versuchen.
+repay-money = Was überwiesen wurde, zahlen Sie selbst zurück. Hier sehen Sie, welche Erstattungen auf Sie warten:
