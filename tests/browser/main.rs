@@ -3,6 +3,7 @@
 mod axe;
 mod cluster;
 mod driver;
+mod money;
 mod office;
 mod organiser;
 mod scripts;
@@ -23,6 +24,9 @@ const PHONE: (u32, u32) = (390, 844);
 
 /// The countdown for held seats.
 const KEPT: &str = ".basket .timer";
+
+/// Pays at once, without a page of the provider.
+const TEST_CARD: &str = "input[value=tok_ok]";
 
 /// Starts the driver of browsers. Without one the test is skipped, with a message.
 fn driver(what: &str) -> Option<Driver> {
@@ -78,6 +82,7 @@ fn pay(window: &Window<'_>, tickets: usize) {
     axe::check(window, "checkout");
     window.write("#name", "Ann Byrne");
     window.write("#email", "buyer@example.org");
+    window.press(TEST_CARD);
     window.press("form[action$='/order'] button.main");
     see_tickets(window, tickets);
 }
@@ -120,6 +125,7 @@ fn a_buyer_waits_is_called_and_comes_from_the_map_to_the_ticket() {
     first.picture("checkout-phone");
     first.write("#name", "Ann Byrne");
     first.write("#email", "not an address");
+    first.press(TEST_CARD);
     first.press("form[action$='/order'] button.main");
     first.see("#email-error");
     first.write("#email", "buyer@example.org");
@@ -195,6 +201,7 @@ fn the_keyboard_alone_buys_a_ticket() {
     go_to(&window, "#email", 'b');
     window.keys("uyer@example.org".chars());
     go_to(&window, "form[action$='/order'] button.main", ENTER);
+    go_to(&window, "button[value=pay]", ENTER);
     see_tickets(&window, 2);
 }
 

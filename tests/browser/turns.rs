@@ -47,6 +47,7 @@ fn a_buyer_pays_without_a_connection_and_the_next_is_called_on_the_home_page() {
         ann.command("Network.enable", &json!({}));
         ann.command("Network.emulateNetworkConditions", &network);
     };
+    ann.press(crate::TEST_CARD);
     connect(false);
     ann.press("[data-order]");
     assert!(ann.see("[data-unanswered]").contains("don’t pay again"));

@@ -43,7 +43,7 @@ fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&
 
 fn of_buyers(samples: &mut Vec<Sample>) {
     let ways = Ways { has_page: true, is_test: false, transfer_by: Some(moment(OPENING + 7 * DAY)) };
-    for (what, ways) in [("ways", ways), ("no-way", Ways::default())] {
+    for (what, ways) in [("ways", ways.clone()), ("test", Ways { is_test: true, ..ways }), ("no-way", Ways::default())] {
         let sample = like(samples, "checkout", what);
         sample.details.pay.ways = Some(ways);
         if let View::Checkout(checkout) = &mut sample.view {

@@ -127,6 +127,7 @@ book-transfer = Überweisung bestätigen
 book-transfer-text = Diese Bestellung wartet bis { $when } auf { $amount } mit dem Verwendungszweck { $reference }.
 book-transfer-late = Diese Bestellung wartet nicht mehr auf ihre Überweisung mit dem Verwendungszweck { $reference }. Wenn Sie jetzt eine buchen, gibt es die Plätze nur, falls sie noch verfügbar sind. Sonst zahlen Sie das Geld zurück.
 book-amount = Betrag in { $currency }
+book-day = Tag, falls nicht heute
 amend-note = Notiz (freiwillig)
 amend-receipt = Referenz (freiwillig)
 amend-wrong-amount = Bitte geben Sie einen Betrag über 0 ein, etwa 45 oder 45,50.

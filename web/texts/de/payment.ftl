@@ -4,6 +4,7 @@ way-page = Jetzt online bezahlen
 way-page-hint = Mit Karte oder auf anderem Weg, auf der Seite unseres Zahlungsdienstes.
 way-transfer = Überweisung
 way-transfer-hint = Wir reservieren Ihre Plätze bis { $when }. Ihre Karten erhalten Sie, sobald das Geld da ist.
+way-test = Online-Zahlung und Testkarten sind nur ein Test: Es wird nichts abgebucht.
 way-none = Hier kann gerade nicht bezahlt werden. Bitte wenden Sie sich an die Kasse.
 
 ## Eine Zahlung, die dauert

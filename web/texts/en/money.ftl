@@ -127,6 +127,7 @@ book-transfer = Confirm a transfer
 book-transfer-text = This order waits until { $when } for { $amount }, with the reference { $reference }.
 book-transfer-late = This order no longer waits for its transfer with the reference { $reference }. If you book one now, the buyer gets the seats only if they are still available. Otherwise you pay it back.
 book-amount = Amount in { $currency }
+book-day = Day, if not today
 amend-note = Note (optional)
 amend-receipt = Reference (optional)
 amend-wrong-amount = Enter an amount above 0, such as 45 or 45.50.

@@ -4,6 +4,7 @@ way-page = Pay online now
 way-page-hint = By card or another method, on the page of our payment provider.
 way-transfer = Bank transfer
 way-transfer-hint = We keep your seats until { $when }. You get your tickets once the money has arrived.
+way-test = Paying online or by test card is only a test: you won’t be charged.
 way-none = There is no way to pay here at the moment. Please contact the box office.
 
 ## A payment that takes its time
