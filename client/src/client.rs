@@ -197,9 +197,7 @@ impl<C: Connector> Client<C> {
 
     /// Sends a call and reads its response as JSON.
     pub(crate) async fn ask<T: DeserializeOwned>(&self, call: Call<'_>) -> Result<T, Error> {
-        let answer = self.send(call).await?;
-        serde_json::from_slice(&answer.body)
-            .map_err(|error| Error::Malformed { status: answer.status.as_u16(), reason: error.to_string() })
+        self.send(call).await?.json()
     }
 
     /// Sends a call whose response has no content.
@@ -433,6 +431,11 @@ pub(crate) struct Answer {
 }
 
 impl Answer {
+    pub(crate) fn json<T: DeserializeOwned>(&self) -> Result<T, Error> {
+        serde_json::from_slice(&self.body)
+            .map_err(|error| Error::Malformed { status: self.status.as_u16(), reason: error.to_string() })
+    }
+
     fn into_error(self) -> Error {
         let status = self.status.as_u16();
         // Only seconds are read: our servers send no dates.

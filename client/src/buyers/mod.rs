@@ -4,3 +4,4 @@ mod catalogue;
 mod holds;
 mod line;
 mod orders;
+mod payments;

@@ -1,10 +1,12 @@
-//! The calls of organisers: venues, events, showtimes, control of the line, the box office and reports.
+//! The calls of organisers: venues, events, showtimes, control of the line, the box office, money and reports.
 
 mod amend;
 mod box_office;
 mod events;
 mod kept_back;
+mod ledger;
 mod line;
 mod reports;
 mod showtimes;
+mod transfers;
 mod venues;

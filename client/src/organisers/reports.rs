@@ -76,7 +76,7 @@ fn listed(showtimes: &[ShowtimeId]) -> String {
     showtimes.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
 }
 
-fn file_call(path: String, format: FileFormat) -> Call<'static> {
+pub(super) fn file_call(path: String, format: FileFormat) -> Call<'static> {
     let name = match format {
         FileFormat::Csv => "csv",
         FileFormat::Xlsx => "xlsx",

@@ -156,6 +156,15 @@ pub struct SellerChange {
     /// The accessibility statement.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub accessibility_url: Option<String>,
+    /// The name under which the bank knows the account for transfers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub account_holder: Option<String>,
+    /// That account.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub iban: Option<String>,
+    /// Its bank.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub bic: Option<String>,
 }
 
 /// What buyers are told of an event.

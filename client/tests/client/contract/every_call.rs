@@ -305,6 +305,41 @@ pub(super) async fn make(comparison: &mut Comparison<'_>) {
         guests_file(token, showtime, FileFormat::Xlsx);
     }
 
+    let played = with!(
+        SandboxChoice::new(SandboxAction::Later),
+        notices: Some(SandboxNotices::OutOfOrder),
+        refunds: Some(SandboxRefunds::Bounce),
+    );
+    let arrived = with!(ArrivedTransfer::new(money()), day: Some(text()), note: Some(text()), line_id: Some(text()));
+    let own_refund = with!(OwnRefund::new(money(), OwnWay::Cash), day: Some(text()), reference: Some(text()));
+    let span = with!(
+        LedgerFilter::default(),
+        from: Some(text()),
+        to: Some(text()),
+        time_zone: Some(text()),
+        way: Some(text()),
+    );
+    calls! {
+        pay_by_redirect(token, order, key);
+        pay_by_transfer(token, order, key);
+        transactions(token, order);
+        play_sandbox("reference_1", &SandboxChoice::new(SandboxAction::Pay));
+        play_sandbox("reference_1", &played);
+        transfer_terms(token, showtime);
+        offer_transfer(token, showtime, &TransferOffer::new(7, time), key);
+        stop_transfers(token, showtime, key);
+        confirm_transfer(token, order, &ArrivedTransfer::new(money()), key);
+        confirm_transfer(token, order, &arrived, key);
+        load_statement(token, Bytes::from_static(b"file"), None);
+        load_statement(token, Bytes::from_static(b"file"), Some("CHF"));
+        book_own_refund(token, order, &OwnRefund::new(money(), OwnWay::Transfer), key);
+        book_own_refund(token, order, &own_refund, key);
+        ledger(token, &LedgerFilter::default());
+        ledger(token, &span);
+        ledger_file(token, &span, FileFormat::Xlsx);
+        compare_payout(token, Bytes::from_static(b"file"));
+    }
+
     calls! {
         cluster(token);
         add_node(token, 4, "node4.internal:7000");
@@ -331,7 +366,7 @@ pub(super) async fn make(comparison: &mut Comparison<'_>) {
         change_seller(token, &SellerChange::default(), key);
         change_seller(token, &with!(SellerChange::default(), email: Some(text()), phone: Some(text()),
             returns: Some(text()), terms_url: Some(text()), imprint_url: Some(text()), privacy_url: Some(text()),
-            accessibility_url: Some(text())), key);
+            accessibility_url: Some(text()), account_holder: Some(text()), iban: Some(text()), bic: Some(text())), key);
         about(event);
         short_link(token, order);
         renew_short_link(token, order, key);

@@ -44,7 +44,11 @@ const EXCEPTIONS: &[(&str, &[&str])] = &[
         &["Hold fails if Seat.price is null", "Order fails if Seat.price is null", "Pass fails if Seat.price is null"],
     ),
     ("With `draft` the body is a `DraftInput`, which `create_draft` sends.", &["ShowtimeInput.draft is never sent"]),
-    ("`Payment` is fixed, and no payment needs a confirmation yet.", &["Payment::redirect_url is not described"]),
+    ("Only payment providers send notices.", &["no call for takeNotice"]),
+    (
+        "These types are fixed, and for cards with a token, which are charged at once. `PaymentStage` reads both answers.",
+        &["Payment::redirect_url is not described", "PaymentDetails fails if PaymentUnderWay.paymentId is null"],
+    ),
 ];
 
 /// The OpenAPI document.

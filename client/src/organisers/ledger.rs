@@ -1,0 +1,32 @@
+//! Reading the ledger, and comparing payouts with it.
+
+use super::reports::file_call;
+use crate::client::{Call, Connector};
+use crate::{Client, Error, FileFormat, Ledger, LedgerFilter, Payout, Token};
+use bytes::Bytes;
+
+/// The books; `token` is that of an organiser.
+impl<C: Connector> Client<C> {
+    /// All money of the organisation that moved in a span of days.
+    pub async fn ledger(&self, token: &Token, filter: &LedgerFilter) -> Result<Ledger, Error> {
+        self.ask(filtered(Call::get("/ledger"), filter).token(token)).await
+    }
+
+    /// The same as [`ledger`](Self::ledger), as a file for a spreadsheet.
+    pub async fn ledger_file(&self, token: &Token, filter: &LedgerFilter, format: FileFormat) -> Result<Bytes, Error> {
+        Ok(self.send(filtered(file_call("/ledger".to_owned(), format), filter).token(token)).await?.body)
+    }
+
+    /// Compares a payout list of Stripe or Mollie (CSV) with the ledger, and changes nothing. Any other file is refused
+    /// with `unreadable_file`.
+    pub async fn compare_payout(&self, token: &Token, file: Bytes) -> Result<Payout, Error> {
+        self.ask(Call::post("/payouts").token(token).file(file)).await
+    }
+}
+
+fn filtered<'a>(call: Call<'a>, filter: &LedgerFilter) -> Call<'a> {
+    call.query("from", filter.from.as_deref())
+        .query("to", filter.to.as_deref())
+        .query("timeZone", filter.time_zone.as_deref())
+        .query("way", filter.way.as_deref())
+}

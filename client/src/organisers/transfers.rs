@@ -1,0 +1,67 @@
+//! Taking bank transfers, and booking what the house pays back itself.
+
+use crate::client::{Call, Connector};
+use crate::path::segments;
+use crate::{
+    ArrivedTransfer, Client, Error, IdempotencyKey, OrderDetails, OrderId, OwnRefund, ShowtimeId, Statement, Token,
+    TransferOffer, TransferTerms,
+};
+use bytes::Bytes;
+use http::Method;
+
+/// Transfers; `token` is that of an organiser.
+impl<C: Connector> Client<C> {
+    /// Whether a sale takes bank transfers.
+    pub async fn transfer_terms(&self, token: &Token, showtime: &ShowtimeId) -> Result<TransferTerms, Error> {
+        self.ask(Call::get(segments!["showtimes", showtime, "transfer"]).token(token)).await
+    }
+
+    /// Lets buyers pay by bank transfer. The seller needs an account first: see [`change_seller`](Self::change_seller).
+    pub async fn offer_transfer(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        offer: &TransferOffer,
+        key: &IdempotencyKey,
+    ) -> Result<(), Error> {
+        self.tell(Call::post(segments!["showtimes", showtime, "transfer"]).token(token).key(key).json(offer)).await
+    }
+
+    /// Offers no more transfers. Orders that wait for one keep their deadline.
+    pub async fn stop_transfers(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        key: &IdempotencyKey,
+    ) -> Result<(), Error> {
+        self.tell(Call::new(Method::DELETE, segments!["showtimes", showtime, "transfer"]).token(token).key(key)).await
+    }
+
+    /// Books a transfer that has arrived. Parts add up, and what is too much is owed to the buyer.
+    pub async fn confirm_transfer(
+        &self,
+        token: &Token,
+        order: &OrderId,
+        transfer: &ArrivedTransfer,
+        key: &IdempotencyKey,
+    ) -> Result<OrderDetails, Error> {
+        self.ask(Call::post(segments!["orders", order, "transfers"]).token(token).key(key).json(transfer)).await
+    }
+
+    /// Books the transfers in a bank statement (CAMT.053, MT940 or CSV), each line once. `currency` is for a table that
+    /// names none; by default it is EUR. Any other file is refused with `unreadable_file`.
+    pub async fn load_statement(&self, token: &Token, file: Bytes, currency: Option<&str>) -> Result<Statement, Error> {
+        self.ask(Call::post("/statements").query("currency", currency).token(token).file(file)).await
+    }
+
+    /// Books money that the house has paid back itself.
+    pub async fn book_own_refund(
+        &self,
+        token: &Token,
+        order: &OrderId,
+        refund: &OwnRefund,
+        key: &IdempotencyKey,
+    ) -> Result<OrderDetails, Error> {
+        self.ask(Call::post(segments!["orders", order, "own-refunds"]).token(token).key(key).json(refund)).await
+    }
+}
