@@ -5,7 +5,6 @@ use crate::cluster_admin;
 use crate::sale::put_on_sale;
 use crate::{backup, certs, draw, gateway, metrics, security, verify};
 use std::process::ExitCode;
-use std::sync::Arc;
 use std::time::Duration;
 use vestibule_client::{Client, Settings, ShowtimeId, Token, entropy_seed};
 use vestibule_cluster::Cluster;

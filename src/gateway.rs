@@ -28,7 +28,8 @@ pub(crate) fn connect_by(
     let admin_of = |cluster: Arc<GrpcCluster>| Admin::new(cluster, Arc::new(SystemIds));
     let operator = security::cluster_to_change(nodes, &cluster, admin)?;
     let (reads, connector) = (admin_of(cluster.clone()), cluster.connector());
-    let gateway = Gateway::with_payments(config, cluster, Arc::new(SystemClock), Arc::new(SystemIds), Arc::new(NoPayments));
+    let gateway =
+        Gateway::with_payments(config, cluster, Arc::new(SystemClock), Arc::new(SystemIds), Arc::new(NoPayments));
     let gateway = gateway.with_certificates("own", connector);
     let gateway = match operator.as_ref().filter(|_| admin.admin_cert.is_some()) {
         Some(operator) => gateway.with_certificates("admin", operator.connector()),
