@@ -1,8 +1,16 @@
-//! Gives the shows of the demo what real ones have: a picture, a running time, an address, and somebody to ask.
+//! Gives the shows of the demo what real ones have: a picture, a running time, an address, somebody to ask, and a
+//! bank account for transfers.
 
+use crate::sale::DAY;
 use anyhow::Context;
-use vestibule_client::{Client, EventSearch, Facts, SellerChange, Token, VenueChange};
+use std::time::{Duration, SystemTime};
+use vestibule_client::{Client, EventId, EventSearch, Facts, SellerChange, Token, TransferOffer, VenueChange};
 use vestibule_picture::posters::{self, Motif};
+
+/// How many days an order waits for its transfer.
+const TRANSFER_DAYS: u32 = 7;
+/// How long before its show a transfer has to be there.
+const TRANSFER_MARGIN: Duration = Duration::from_secs(2 * DAY);
 
 struct Dress {
     title: &'static str,
@@ -40,6 +48,9 @@ const DRESSES: [Dress; 3] = [
 pub(crate) async fn dress(client: &Client, token: &Token) -> anyhow::Result<()> {
     let mut seller = SellerChange::default();
     seller.email = Some("tickets@example.org".to_owned());
+    seller.account_holder = Some("Demo House".to_owned());
+    // The IBAN that examples use.
+    seller.iban = Some("DE89370400440532013000".to_owned());
     client.change_seller(token, &seller, &client.new_key()).await?;
     for event in client.search_events(&EventSearch::default()).await?.items {
         let Some(dress) = DRESSES.iter().find(|dress| dress.title == event.text.title) else { continue };
@@ -57,6 +68,19 @@ pub(crate) async fn dress(client: &Client, token: &Token) -> anyhow::Result<()> 
         let about = client.about(id).await?;
         let venue = about.venues.first().context("a show of the demo has no venue")?;
         client.change_venue(token, &venue.venue_id, &change, &client.new_key()).await?;
+        take_transfers(client, token, id).await?;
+    }
+    Ok(())
+}
+
+async fn take_transfers(client: &Client, token: &Token, event: &EventId) -> anyhow::Result<()> {
+    // In the last day before `until`, buyers are not offered a transfer.
+    let tomorrow = SystemTime::now() + Duration::from_secs(DAY);
+    for showtime in client.event_details(event).await?.showtimes {
+        let offer = TransferOffer::new(TRANSFER_DAYS, showtime.starts_at - TRANSFER_MARGIN);
+        if offer.until > tomorrow {
+            client.offer_transfer(token, &showtime.showtime_id, &offer, &client.new_key()).await?;
+        }
     }
     Ok(())
 }
