@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::str::FromStr;
-use vestibule_client::rush::{AbsenceArgs, RushArgs};
+use vestibule_client::rush::{AbsenceArgs, RedirectArgs, RushArgs};
 use vestibule_raft::seams::check_address;
 
 /// A virtual waiting room and a seat-booking engine in one replicated system.
@@ -58,6 +58,8 @@ pub(crate) enum Command {
         crowd: RushArgs,
         #[command(flatten)]
         absences: AbsenceArgs,
+        #[command(flatten)]
+        redirects: RedirectArgs,
     },
     /// Prints venue plans, and checks them.
     #[command(subcommand)]

@@ -86,14 +86,16 @@ async fn run(command: Command) -> anyhow::Result<ExitCode> {
         Command::Demo(args) => demo::run(args).await,
         Command::Node(args) => node::run(args).await,
         Command::Gateway(args) => gateway::run(args).await,
-        Command::Rush { crowd, absences } => {
-            let report = crowd.execute_with(absences.absences()).await.map_err(|error| anyhow::anyhow!("{error}"))?;
+        Command::Rush { crowd, absences, redirects } => {
+            let redirects = redirects.redirects().map_err(anyhow::Error::msg)?;
+            let report = crowd.execute_with_redirects(absences.absences(), redirects).await;
+            let report = report.map_err(|error| anyhow::anyhow!("{error}"))?;
             if crowd.json {
                 println!("{}", serde_json::to_string(&report)?);
             } else {
                 println!("{report}");
             }
-            Ok(if report.violations.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+            Ok(if report.rush.is_clean() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
         }
         Command::Plan(command) => plan::run(command),
         Command::Draw(command) => draw::run(command),

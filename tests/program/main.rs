@@ -10,6 +10,7 @@ mod demo;
 mod disk_full;
 mod memory;
 mod metrics;
+mod money;
 mod operator;
 mod private;
 mod released_data;

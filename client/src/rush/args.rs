@@ -1,6 +1,7 @@
 //! The command line of `vestibule rush`.
 
-use super::{Absences, RushOptions, RushReport, progress_bar, run_with};
+use super::settling::SETTLE_MAX;
+use super::{Absences, RedirectReport, Redirects, RushOptions, RushReport, progress_bar, run_with_redirects};
 use crate::{Client, entropy_seed};
 use indicatif::ProgressBar;
 use std::fmt;
@@ -71,11 +72,21 @@ impl RushArgs {
         &self,
         absences: Absences,
     ) -> Result<RushReport, Box<dyn std::error::Error + Send + Sync>> {
+        Ok(self.execute_with_redirects(absences, Redirects::default()).await?.rush)
+    }
+
+    /// The same with buyers who pay on the provider's page.
+    pub async fn execute_with_redirects(
+        &self,
+        absences: Absences,
+        redirects: Redirects,
+    ) -> Result<RedirectReport, Box<dyn std::error::Error + Send + Sync>> {
         let options = self.options();
         let client = Client::new(&self.urls, options.client_settings(), options.seed)?;
         let progress = if self.json { ProgressBar::hidden() } else { progress_bar(self.buyers) };
-        let limit = options.time_limit + options.wait_expiry + RECONCILE_MAX;
-        match tokio::time::timeout(limit, run_with(client, options, absences, progress)).await {
+        let settling = if redirects.is_on() { SETTLE_MAX } else { Duration::ZERO };
+        let limit = options.time_limit + settling + options.wait_expiry + RECONCILE_MAX;
+        match tokio::time::timeout(limit, run_with_redirects(client, options, absences, redirects, progress)).await {
             Ok(report) => Ok(report?),
             Err(_) => {
                 Err(format!("the rush did not end within {} s, so nothing could be checked", limit.as_secs()).into())

@@ -4,7 +4,7 @@ use super::absence::{Absence, Point};
 use super::record::{Claim, HoldEnd, HoldRecord, Join, OrderRecord, Probe, Return, Vanished};
 use super::report::{Outcome, Step};
 use super::script::{Dice, Ending, Script};
-use super::{Rush, closing, lock};
+use super::{Rush, closing, lock, page};
 use crate::client::Connector;
 use crate::{
     Client, Error, Hold, HoldRequest, IdempotencyKey, Order, OrderState, PaymentStatus, Ticket, TicketState, Token,
@@ -30,7 +30,7 @@ const GOOD_CARD: &str = "tok_ok";
 const DECLINED_CARD: &str = "tok_declined";
 
 /// Why a buyer stopped.
-enum Stop {
+pub(super) enum Stop {
     At(Outcome),
     /// A step got an undocumented response, or none.
     Failed(&'static str, Error),
@@ -58,13 +58,13 @@ pub(super) async fn run<C: Connector>(rush: Arc<Rush<C>>, number: u32) -> Outcom
     }
 }
 
-struct Buyer<'a, C> {
-    rush: &'a Rush<C>,
-    client: Client<C>,
-    script: Script,
+pub(super) struct Buyer<'a, C> {
+    pub(super) rush: &'a Rush<C>,
+    pub(super) client: Client<C>,
+    pub(super) script: Script,
     absence: Option<Absence>,
     number: u32,
-    access: Token,
+    pub(super) access: Token,
     ticket: Option<Ticket>,
 }
 
@@ -323,7 +323,8 @@ impl<C: Connector> Buyer<'_, C> {
         match self.script.ending {
             Ending::Vanish => {
                 let access = self.access.clone();
-                let vanished = Vanished { access, expires_at: hold.expires_at, gone: false, overdue: false };
+                let vanished =
+                    Vanished { access, order: None, expires_at: hold.expires_at, gone: false, overdue: false };
                 self.end_hold(record, HoldEnd::Vanished(vanished));
                 return Ok(Outcome::Vanished);
             }
@@ -352,6 +353,9 @@ impl<C: Connector> Buyer<'_, C> {
             order => self.record_end(record, order.map_err(|error| Stop::Failed("order", error)), HoldEnd::Left)?,
         };
 
+        if let Some(manner) = self.rush.redirects.draw(Dice::of_redirect(self.rush.options.seed, self.number)) {
+            return page::visit(self, &order, manner, record).await;
+        }
         match self.script.ending {
             Ending::DeclinedThenPay => {
                 let status = self.pay(&order, DECLINED_CARD, record).await?;
@@ -366,21 +370,24 @@ impl<C: Connector> Buyer<'_, C> {
                 if status != PaymentStatus::Failed {
                     return Err(self.surprise("a declined card", status));
                 }
-                let key = self.client.new_key();
-                let (answer, asked, _) = self
-                    .rush
-                    .insist(Step::Cancel, || self.client.cancel_order(&self.access, &order.order_id, &key))
-                    .await;
-                let answer = answer.map_err(|error| Stop::Failed("cancel", error));
-                self.record_end(record, answer, HoldEnd::GivenBack { asked })?;
-                self.leave().await?;
-                Ok(Outcome::Canceled)
+                self.cancel(&order, record).await
             }
             _ => {
                 self.pay_well(hold, order, record).await?;
                 Ok(Outcome::Bought)
             }
         }
+    }
+
+    /// Cancels the order, and leaves.
+    pub(super) async fn cancel(&mut self, order: &Order, record: usize) -> Result<Outcome, Stop> {
+        let key = self.client.new_key();
+        let (answer, asked, _) =
+            self.rush.insist(Step::Cancel, || self.client.cancel_order(&self.access, &order.order_id, &key)).await;
+        let answer = answer.map_err(|error| Stop::Failed("cancel", error));
+        self.record_end(record, answer, HoldEnd::GivenBack { asked })?;
+        self.leave().await?;
+        Ok(Outcome::Canceled)
     }
 
     /// Pays with a good card, and records the order as paid.
@@ -423,13 +430,13 @@ impl<C: Connector> Buyer<'_, C> {
         }
     }
 
-    fn surprise(&self, with: &'static str, status: PaymentStatus) -> Stop {
+    pub(super) fn surprise(&self, with: &'static str, status: PaymentStatus) -> Stop {
         let reason = format!("a payment with {with} came back as {status:?}");
         Stop::Failed("pay", Error::Malformed { status: 200, reason })
     }
 
     /// Records how a hold ended, or that this is unknown.
-    fn record_end<T>(&self, record: usize, answer: Result<T, Stop>, end: HoldEnd) -> Result<T, Stop> {
+    pub(super) fn record_end<T>(&self, record: usize, answer: Result<T, Stop>, end: HoldEnd) -> Result<T, Stop> {
         let unknown = matches!(&answer, Err(Stop::Failed(_, error)) if error.is_outcome_unknown()
             || error.is_worth_repeating());
         match &answer {
@@ -440,7 +447,7 @@ impl<C: Connector> Buyer<'_, C> {
         answer
     }
 
-    fn end_hold(&self, record: usize, end: HoldEnd) {
+    pub(super) fn end_hold(&self, record: usize, end: HoldEnd) {
         self.rush.record().holds[record].end = end;
     }
 

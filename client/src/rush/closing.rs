@@ -3,9 +3,9 @@
 use super::reconcile::{Books, reconcile};
 use super::record::{FoundOrder, HoldEnd, Record, Vanished};
 use super::report::{RushReport, Step};
-use super::{Rush, lock, stock};
+use super::{Rush, lock, settling, stock};
 use crate::client::Connector;
-use crate::{Counts, Error, HoldId, SeatState};
+use crate::{Counts, Error, HoldId, OrderState, SeatState};
 use futures::stream::{self, StreamExt};
 use std::collections::BTreeMap;
 use std::time::{Duration, SystemTime};
@@ -43,9 +43,15 @@ async fn look_after_vanished<C: Connector>(rush: &Rush<C>) {
             .collect()
     };
     let answers = stream::iter(due).map(|(position, hold, vanished)| async move {
-        let (answer, ..) = rush.insist(Step::Check, || rush.client.get_hold(&vanished.access, &hold)).await;
-        let gone = matches!(&answer, Err(Error::Refused(problem)) if matches!(problem.status, 404 | 410));
-        let overdue = answer.is_ok() && now() > vanished.expires_at + EXPIRY_MARGIN;
+        let (gone, is_there) = if let Some(order) = &vanished.order {
+            let (answer, ..) = rush.insist(Step::Check, || rush.client.get_order(&vanished.access, order)).await;
+            let is_open = answer.ok().map(|order| order.state == OrderState::PendingPayment);
+            (is_open == Some(false), is_open == Some(true))
+        } else {
+            let (answer, ..) = rush.insist(Step::Check, || rush.client.get_hold(&vanished.access, &hold)).await;
+            (matches!(&answer, Err(Error::Refused(problem)) if matches!(problem.status, 404 | 410)), answer.is_ok())
+        };
+        let overdue = is_there && now() > vanished.expires_at + EXPIRY_MARGIN;
         (position, gone, overdue)
     });
     let mut answers = answers.buffer_unordered(rush.options.concurrency.max(1) as usize);
@@ -87,16 +93,24 @@ pub(super) async fn close_the_books<C: Connector>(rush: &Rush<C>, buying: Durati
                 LastLook::default()
             }
         };
+        let accounts = settling::look_at_accounts(rush).await;
+        let lacks_accounts = accounts.as_ref().is_err_and(Error::is_worth_repeating);
+        let accounts = accounts.unwrap_or_else(|error| {
+            record.unexpected(format!("the ledger: {error}"));
+            None
+        });
         let books = Books {
             fifo: rush.fifo,
             has_line: rush.has_line,
+            has_redirects: rush.redirects.is_on(),
             not_alone: rush.options.not_alone,
             staleness_max: rush.options.staleness_max,
             record,
             last,
+            accounts,
         };
         let (checks, violations) = reconcile(&books);
-        let may_pass = !books.last.complete || violations.iter().any(|violation| violation.may_pass);
+        let may_pass = !books.last.complete || lacks_accounts || violations.iter().any(|violation| violation.may_pass);
         if !may_pass || last_time {
             let (outcomes, steps) = (lock(&rush.outcomes).clone(), lock(&rush.steps).figures());
             let http = rush.client.figures();

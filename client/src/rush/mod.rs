@@ -14,28 +14,36 @@
 //!
 //! What a buyer wants (how many seats, and whether to pay, be declined or give up) is drawn from the seed and its
 //! number alone; the result depends on the others. Buyers who vanish leave hold and session to expire. With
-//! [`Absences`], some leave before they hold a seat, and some miss their call and come back.
+//! [`Absences`], some leave before they hold a seat, and some miss their call and come back. With [`Redirects`],
+//! buyers pay on the page of the sandbox, whose notices misbehave, and some walk away before or after they pay.
 //!
 //! After the rush, the responses that buyers got are compared with what the public API says. Each check reports how
 //! many facts it looked at, because a check without any facts proves nothing.
 //!
-//! In reading order: [`options`](RushOptions), `script` (what a buyer wants), `absence` (who does not stay), `buyer` (its
-//! steps), `stock` (the seats as far as known), `record` (all responses), `closing` (the last look), `reconcile` (checks
-//! them), `report`.
+//! In reading order: [`options`](RushOptions), `script` (what a buyer wants), `absence` (who does not stay), `redirect`
+//! (who pays on the page), `buyer` and `page` (their steps), `stock` (the seats as far as known), `record` (all responses),
+//! `settling` and `closing` (the last look), `reconcile` and `audit` (check them), `report` and `redirect_report`.
 
 mod absence;
 mod args;
+mod audit;
 mod buyer;
 mod closing;
 mod monitor;
+mod page;
 mod reconcile;
 mod record;
+mod redirect;
+mod redirect_report;
 mod report;
 mod script;
+mod settling;
 mod stock;
 
 pub use absence::{AbsenceArgs, Absences};
 pub use args::{Percent, RushArgs};
+pub use redirect::{RedirectArgs, Redirects};
+pub use redirect_report::{RedirectFigures, RedirectReport};
 pub use report::{Check, Outcome, RushReport, SeatFigures, Step, StepFigures, Violation};
 
 use crate::client::Connector;
@@ -142,11 +150,25 @@ pub async fn run_with<C: Connector>(
     absences: Absences,
     progress: ProgressBar,
 ) -> Result<RushReport, Error> {
-    let rush = Rush::start(client, options, absences, progress).await?;
+    Ok(run_with_redirects(client, options, absences, Redirects::default(), progress).await?.rush)
+}
+
+/// The same with buyers who pay on the provider's page.
+pub async fn run_with_redirects<C: Connector>(
+    client: Client<C>,
+    options: RushOptions,
+    absences: Absences,
+    redirects: Redirects,
+    progress: ProgressBar,
+) -> Result<RedirectReport, Error> {
+    let rush = Rush::start(client, options, absences, redirects, progress).await?;
+    // A wrong token shows before anything is bought.
+    settling::look_at_accounts(&rush).await?;
     buyer::probe_the_door(&rush).await?;
     let monitor = tokio::spawn(monitor::watch(rush.clone()));
     rush.let_buyers_in().await;
     let buying = rush.started.elapsed();
+    settling::settle(&rush).await;
     closing::wait_for_expiry(&rush).await;
     rush.stop.send_replace(true);
     if let Err(panic) = monitor.await {
@@ -154,7 +176,8 @@ pub async fn run_with<C: Connector>(
     }
     let report = closing::close_the_books(&rush, buying).await;
     rush.progress.finish_and_clear();
-    Ok(report)
+    let redirects = rush.redirects.is_on().then(|| RedirectFigures::new(&rush.record().visits));
+    Ok(RedirectReport { rush: report, redirects })
 }
 
 /// State that all buyers share.
@@ -162,6 +185,7 @@ struct Rush<C> {
     client: Client<C>,
     options: RushOptions,
     absences: Absences,
+    redirects: Redirects,
     progress: ProgressBar,
     started: Instant,
     /// Whether the sale has a line.
@@ -185,6 +209,7 @@ impl<C: Connector> Rush<C> {
         client: Client<C>,
         options: RushOptions,
         absences: Absences,
+        redirects: Redirects,
         progress: ProgressBar,
     ) -> Result<Arc<Self>, Error> {
         let status = client.queue_status(&options.showtime).await?;
@@ -197,6 +222,7 @@ impl<C: Connector> Rush<C> {
             client,
             options,
             absences,
+            redirects,
             progress,
             started: Instant::now(),
             stock: Mutex::new(stock),

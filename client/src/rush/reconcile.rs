@@ -1,8 +1,10 @@
 //! Checks whether all recorded responses fit together. A pure function from the record to violations.
 
+use super::audit::audit;
 use super::closing::LastLook;
 use super::record::{HoldEnd, HoldRecord, OrderRecord, Record};
 use super::report::{Check, Violation};
+use super::settling::Accounts;
 use crate::{OrderState, SeatState};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -15,10 +17,12 @@ const CLOCK_MARGIN: Duration = Duration::from_secs(5);
 pub(super) struct Books {
     pub(super) fifo: bool,
     pub(super) has_line: bool,
+    pub(super) has_redirects: bool,
     pub(super) not_alone: bool,
     pub(super) staleness_max: Duration,
     pub(super) record: Record,
     pub(super) last: LastLook,
+    pub(super) accounts: Option<Accounts>,
 }
 
 /// Runs every check.
@@ -43,19 +47,22 @@ pub(super) fn reconcile(books: &Books) -> (Vec<Check>, Vec<Violation>) {
         changes_add_up(books, &mut findings);
     }
     holds_expire(books, &mut findings);
+    if books.has_redirects {
+        audit(&books.record.visits, books.accounts.as_ref(), &mut findings);
+    }
     (findings.checks, findings.violations)
 }
 
 #[derive(Default)]
-struct Findings {
+pub(super) struct Findings {
     checks: Vec<Check>,
-    violations: Vec<Violation>,
+    pub(super) violations: Vec<Violation>,
 }
 
 impl Findings {
     /// Adds a check over `looked_at` facts, with its violations. With `may_pass`, they may disappear when the seats are
     /// read again.
-    fn add(&mut self, check: &'static str, looked_at: usize, may_pass: bool, found: Vec<String>) {
+    pub(super) fn add(&mut self, check: &'static str, looked_at: usize, may_pass: bool, found: Vec<String>) {
         self.checks.push(Check { check, looked_at: looked_at as u64, violations: found.len() as u64 });
         let violations = found.into_iter().map(|detail| Violation { check, detail, may_pass });
         self.violations.extend(violations);
@@ -478,10 +485,12 @@ mod tests {
         let books = Books {
             fifo: true,
             has_line: false,
+            has_redirects: false,
             not_alone,
             staleness_max: Duration::ZERO,
             record: Record { before, orders: vec![order], ..Record::default() },
             last: LastLook { complete: true, states, ..LastLook::default() },
+            accounts: None,
         };
         reconcile(&books).1.into_iter().map(|violation| violation.check).collect()
     }

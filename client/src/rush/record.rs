@@ -1,7 +1,8 @@
 //! What the responses during a rush said: only facts, checked later.
 
-use crate::{HoldId, OrderId, OrderState, SeatState, Token};
-use std::collections::BTreeMap;
+use super::redirect::{Manner, Walk};
+use crate::{HoldId, Money, OrderId, OrderState, SeatState, Token};
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use time::OffsetDateTime;
 use tokio::time::Instant;
@@ -20,6 +21,7 @@ pub(super) struct Record {
     pub(super) probes: Vec<Probe>,
     pub(super) holds: Vec<HoldRecord>,
     pub(super) orders: Vec<OrderRecord>,
+    pub(super) visits: Vec<Visit>,
     /// The largest known cursor of the line over time: each new maximum, and when it was known.
     pub(super) heights: Vec<(Instant, u64)>,
     /// Tickets that were shown a cursor which is far behind an earlier one.
@@ -158,6 +160,8 @@ pub(super) enum HoldEnd {
 #[derive(Debug, Clone)]
 pub(super) struct Vanished {
     pub(super) access: Token,
+    /// The order that was made of the hold, and left unpaid.
+    pub(super) order: Option<OrderId>,
     pub(super) expires_at: OffsetDateTime,
     /// Whether the server says that it is gone.
     pub(super) gone: bool,
@@ -172,7 +176,7 @@ pub(super) struct OrderRecord {
     pub(super) access: Token,
     /// The seats held for it.
     pub(super) seats: Vec<String>,
-    pub(super) paid: crate::Money,
+    pub(super) paid: Money,
     /// What the server says about it afterwards.
     pub(super) found: Option<Result<FoundOrder, String>>,
 }
@@ -205,5 +209,54 @@ impl OrderRecord {
     /// The seats that were refunded.
     pub(super) fn refunded_seats(&self) -> impl Iterator<Item = &str> {
         self.seats.iter().map(String::as_str).filter(|seat| !self.keeps(seat))
+    }
+}
+
+/// An order whose buyer went to the provider's page.
+#[derive(Debug, Clone)]
+pub(super) struct Visit {
+    pub(super) order: OrderId,
+    pub(super) access: Token,
+    pub(super) total: Money,
+    /// The position of its hold in the record.
+    pub(super) hold: usize,
+    pub(super) manner: Manner,
+    pub(super) declined: bool,
+    pub(super) walked: Option<Walk>,
+    /// The references of the payments whose money the sandbox took.
+    pub(super) paid: BTreeSet<String>,
+    /// Whether the buyer came back, and was told that the order is completed.
+    pub(super) told_bought: bool,
+    /// What the server says about it afterwards.
+    pub(super) found: Option<Result<FoundMoney, String>>,
+}
+
+/// The money of an order, as the server returned it afterwards. Amounts are in minor units.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct FoundMoney {
+    pub(super) state: OrderState,
+    pub(super) captured: i64,
+    pub(super) refunded: i64,
+    /// Whether it is completed, and has a valid pass for each seat.
+    pub(super) has_tickets: bool,
+    /// Whether the money was booked after the deadline, when others could have had the seats.
+    pub(super) is_late: bool,
+}
+
+impl FoundMoney {
+    /// Whether money was taken, and all of it is back.
+    pub(super) fn went_back(&self) -> bool {
+        self.captured > 0 && self.refunded == self.captured
+    }
+}
+
+impl Visit {
+    pub(super) fn money(&self) -> Option<&FoundMoney> {
+        self.found.as_ref()?.as_ref().ok()
+    }
+
+    /// Whether nothing more is to come of it.
+    pub(super) fn is_settled(&self) -> bool {
+        self.money().is_some_and(|found| self.paid.is_empty() || found.has_tickets || found.went_back())
     }
 }

@@ -147,7 +147,7 @@ pub enum Step {
     Hold,
     /// Ordering.
     Order,
-    /// Paying, successfully or not.
+    /// Paying, successfully or not. By redirect: each call before, on and after the provider's page.
     Pay,
     /// Releasing a hold.
     Release,
@@ -289,6 +289,13 @@ fn tally(states: &BTreeMap<String, SeatState>) -> Counts {
 
 impl fmt::Display for RushReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.write_figures(f)?;
+        self.write_checks(f)
+    }
+}
+
+impl RushReport {
+    pub(super) fn write_figures(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { buyers, concurrency, seed, buying_seconds, elapsed_seconds, .. } = self;
         write!(f, "{buyers} buyers, {concurrency} requests at once, seed {seed}: ")?;
         writeln!(f, "{buying_seconds:.1} s, {elapsed_seconds:.1} s until all holds were over")?;
@@ -318,7 +325,10 @@ impl fmt::Display for RushReport {
             let step = words(step);
             writeln!(f, "  {step:<22}{count:>9}{p50_ms:>12.2}{p99_ms:>12.2}{max_ms:>12.2}")?;
         }
-        writeln!(f)?;
+        writeln!(f)
+    }
+
+    pub(super) fn write_checks(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for Check { check, looked_at, violations } in &self.checks {
             let verdict = match (violations, looked_at) {
                 (0, 0) => "nothing to look at",

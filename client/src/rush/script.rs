@@ -63,6 +63,11 @@ impl Dice {
         Self::new(seed, u64::from(buyer) | 1 << 32)
     }
 
+    /// Those that decide how the buyer with this number pays.
+    pub(super) fn of_redirect(seed: u64, buyer: u32) -> Self {
+        Self::new(seed, u64::from(buyer) | 2 << 32)
+    }
+
     /// A number from 0 up to, but not including, 1.
     pub(super) fn roll(&mut self) -> f64 {
         f64::from(self.0.next_u32()) / (f64::from(u32::MAX) + 1.0)

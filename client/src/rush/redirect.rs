@@ -1,0 +1,136 @@
+//! Buyers who pay on the provider's page, and what goes wrong there.
+
+use super::Percent;
+use super::script::Dice;
+use crate::{SandboxNotices, Token};
+
+/// The share of buyers by redirect who also pay in a second tab.
+const TWO_TABS: f64 = 0.1;
+
+/// Who pays on the page of the sandbox, and how. All shares are from 0 to 1. By default everybody pays with a token.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct Redirects {
+    /// The share of buyers who pay on the page. The other shares are of these.
+    pub share: f64,
+    /// Their notice comes late.
+    pub notices_late: f64,
+    /// Their notice comes twice.
+    pub notices_twice: f64,
+    /// Their notices come out of order.
+    pub notices_out_of_order: f64,
+    /// Their notice never comes.
+    pub notices_never: f64,
+    /// Their bank answers later.
+    pub pay_later: f64,
+    /// They leave the page without paying.
+    pub walk_away: f64,
+    /// They pay, and do not come back from the page.
+    pub never_back: f64,
+    /// An organiser's token. Without it, the ledger is not checked.
+    pub organiser: Option<Token>,
+}
+
+/// The command line of [`Redirects`].
+#[derive(Debug, Clone, clap::Args)]
+#[non_exhaustive]
+pub struct RedirectArgs {
+    /// Share of buyers who pay on the provider's page, which has to be the sandbox. The next shares are of these buyers.
+    #[arg(long, default_value = "0%")]
+    pub redirect: Percent,
+    /// Share whose notice comes 8 seconds late.
+    #[arg(long, default_value = "0%", requires = "redirect")]
+    pub notices_late: Percent,
+    /// Share whose notice comes twice.
+    #[arg(long, default_value = "0%", requires = "redirect")]
+    pub notices_twice: Percent,
+    /// Share whose notices come out of order.
+    #[arg(long, default_value = "0%", requires = "redirect")]
+    pub notices_out_of_order: Percent,
+    /// Share whose notice never comes. If they do not come back either, the gateway needs a minute to find the payment.
+    #[arg(long, default_value = "0%", requires = "redirect")]
+    pub notices_never: Percent,
+    /// Share whose bank answers 20 seconds later.
+    #[arg(long, default_value = "0%", requires = "redirect")]
+    pub pay_later: Percent,
+    /// Share who leave the page without paying, so that their order expires.
+    #[arg(long, default_value = "0%", requires = "redirect")]
+    pub walk_away: Percent,
+    /// Share who pay, and do not come back from the page.
+    #[arg(long, default_value = "0%", requires = "redirect")]
+    pub never_back: Percent,
+    /// An organiser's token. With it, a rush by redirect also compares the ledger with the report of the showtime.
+    #[arg(long, env = "VESTIBULE_TOKEN", hide_env_values = true)]
+    pub token: Option<String>,
+}
+
+impl RedirectArgs {
+    /// The shares from 0 to 1. `Err` if those that exclude each other are more than all buyers.
+    pub fn redirects(&self) -> Result<Redirects, String> {
+        let too_many = |shares: &[Percent]| shares.iter().map(|it| it.share()).sum::<f64>() > 1.0 + 1e-9;
+        if too_many(&[self.notices_late, self.notices_twice, self.notices_out_of_order, self.notices_never]) {
+            return Err("the shares of --notices-… add up to more than 100%".to_owned());
+        }
+        if too_many(&[self.walk_away, self.never_back]) {
+            return Err("--walk-away and --never-back add up to more than 100%".to_owned());
+        }
+        Ok(Redirects {
+            share: self.redirect.share(),
+            notices_late: self.notices_late.share(),
+            notices_twice: self.notices_twice.share(),
+            notices_out_of_order: self.notices_out_of_order.share(),
+            notices_never: self.notices_never.share(),
+            pay_later: self.pay_later.share(),
+            walk_away: self.walk_away.share(),
+            never_back: self.never_back.share(),
+            organiser: self.token.as_deref().map(Token::new),
+        })
+    }
+}
+
+/// How one buyer pays on the page.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Manner {
+    pub(super) notices: SandboxNotices,
+    pub(super) pays_later: bool,
+    pub(super) has_two_tabs: bool,
+    pub(super) walk: Option<Walk>,
+}
+
+/// When a buyer walks away.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Walk {
+    BeforePaying,
+    AfterPaying,
+}
+
+impl Redirects {
+    pub(super) fn is_on(&self) -> bool {
+        self.share > 0.0
+    }
+
+    /// How a buyer pays on the page, if it does: `dice` are for this alone.
+    pub(super) fn draw(&self, mut dice: Dice) -> Option<Manner> {
+        let notices = [
+            (self.notices_late, SandboxNotices::Late),
+            (self.notices_twice, SandboxNotices::Twice),
+            (self.notices_out_of_order, SandboxNotices::OutOfOrder),
+            (self.notices_never, SandboxNotices::Never),
+        ];
+        let walks = [(self.walk_away, Walk::BeforePaying), (self.never_back, Walk::AfterPaying)];
+        (dice.roll() < self.share).then(|| Manner {
+            notices: one_of(&notices, dice.roll()).unwrap_or(SandboxNotices::AtOnce),
+            pays_later: dice.roll() < self.pay_later,
+            has_two_tabs: dice.roll() < TWO_TABS,
+            walk: one_of(&walks, dice.roll()),
+        })
+    }
+}
+
+/// The choice into whose share the roll falls.
+fn one_of<T: Copy>(choices: &[(f64, T)], mut roll: f64) -> Option<T> {
+    choices.iter().find_map(|&(share, choice)| {
+        roll -= share;
+        (roll < 0.0).then_some(choice)
+    })
+}

@@ -1,0 +1,85 @@
+//! Money on the demo: a crowd that pays on the page of the sandbox, and a buyer who pays by transfer.
+
+use crate::support::{Process, clean_report};
+use serde_json::Value;
+use vestibule_client::{
+    ArrivedTransfer, BestSeats, Client, EventSearch, FileFormat, HoldRequest, LedgerFilter, NewOrder, OrderState,
+    PaymentProgress, PaymentStage, Settings, Token, TransactionState,
+};
+
+struct Demo {
+    _process: Process,
+    url: String,
+    showtime: String,
+    token: Token,
+    client: Client,
+}
+
+fn demo(method: &str) -> Demo {
+    let args = ["demo", "--ephemeral", "--http", "127.0.0.1:0", "--json", "--hold-seconds", "5", "--method", method];
+    let mut process = Process::start("demo", &args);
+    let line: Value = serde_json::from_str(&process.first_line()).expect("one line of JSON");
+    let [url, showtime, token] =
+        ["url", "showtimeId", "organizerToken"].map(|key| line[key].as_str().expect("a text").to_owned());
+    let client = Client::new([&url], Settings::default(), 1).expect("a client");
+    Demo { _process: process, url, showtime, token: Token::new(token), client }
+}
+
+fn block_on<T>(future: impl Future<Output = T>) -> T {
+    tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime").block_on(future)
+}
+
+#[test]
+fn a_rush_by_redirect_ends_with_the_books_in_order() {
+    let Demo { url, showtime, token, .. } = &demo("fifo");
+    let mut args = vec!["rush", "--url", url, "--showtime", showtime, "--token", token.as_str()];
+    let crowd = "--buyers 150 --concurrency 30 --seed 7 --json --wait-expiry 0 --decline 20% --redirect 80% \
+                 --notices-late 20% --notices-twice 20% --notices-out-of-order 20% --walk-away 10% --never-back 30%";
+    args.extend(crowd.split_whitespace());
+    let report = clean_report(Process::start("rush", &args).finish());
+
+    let figure = |name: &str| report["redirects"][name].as_u64().expect("a number");
+    for name in ["declined", "walkedAway", "twoTabs", "neverBack", "noticesLate", "noticesTwice", "noticesOutOfOrder"] {
+        assert!(figure(name) > 0, "{name}: {report}");
+    }
+    assert_eq!(figure("withTickets"), figure("paid"), "{report}");
+    assert!(report["ordersPaid"].as_u64() > Some(figure("paid")), "some pay with a token: {report}");
+    let checks = report["checks"].as_array().expect("a list");
+    let ledger = checks.iter().find(|check| check["check"] == "the ledger adds up to the report").expect("a check");
+    assert_eq!(ledger["lookedAt"], report["ordersPaid"], "{report}");
+}
+
+#[test]
+fn the_demo_takes_transfers() {
+    let Demo { showtime, token, client, .. } = &demo("passthrough");
+    block_on(async {
+        for event in client.search_events(&EventSearch::default()).await?.items {
+            for listed in client.event_details(&event.event_id).await?.showtimes {
+                assert_eq!(client.transfer_terms(token, &listed.showtime_id).await?.days, Some(7));
+            }
+        }
+        let access = &client.guest().await?.access_token;
+        let best = HoldRequest::Best { best: BestSeats { quantity: 2, ..BestSeats::default() } };
+        let hold = client.hold(access, &showtime.as_str().into(), &best, &client.new_key()).await?;
+        let order = NewOrder::new(hold.hold_id, "ann@example.org");
+        let order = &client.place_order(access, &order, &client.new_key()).await?.order_id;
+
+        let PaymentStage::UnderWay(open) = client.pay_by_transfer(access, order, &client.new_key()).await? else {
+            panic!("a transfer takes its time");
+        };
+        assert_eq!(open.status, PaymentProgress::AwaitingTransfer);
+        let transfer = open.transfer.expect("the buyer is told what to send");
+        assert_eq!((&*transfer.account_holder, &*transfer.iban), ("Demo House", "DE89370400440532013000"));
+
+        let arrived = ArrivedTransfer::new(transfer.amount.clone());
+        let paid = client.confirm_transfer(token, order, &arrived, &client.new_key()).await?;
+        assert_eq!(paid.state, OrderState::Completed);
+        let transactions = client.transactions(access, order).await?.items;
+        assert_eq!(transactions.iter().map(|it| it.state).collect::<Vec<_>>(), [TransactionState::Done]);
+        let lines = client.ledger(token, &LedgerFilter::default()).await?.items;
+        assert_eq!(lines.iter().map(|it| (&*it.way, &it.amount)).collect::<Vec<_>>(), [("transfer", &transfer.amount)]);
+        assert!(!client.ledger_file(token, &LedgerFilter::default(), FileFormat::Csv).await?.is_empty());
+        Ok::<_, vestibule_client::Error>(())
+    })
+    .expect("every call is answered");
+}
