@@ -2,7 +2,7 @@
 
 use crate::ProviderError;
 use parking_lot::Mutex;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tokio::time::Instant;
 
@@ -31,32 +31,50 @@ impl Limits {
     }
 }
 
-/// When the next call may leave: any, and one to each endpoint.
+/// The turns of the calls of an account.
 pub(crate) struct Pace {
     pub(crate) limits: Limits,
-    next: Mutex<BTreeMap<Option<&'static str>, Instant>>,
+    turns: Mutex<Turns>,
+}
+
+#[derive(Default)]
+struct Turns {
+    /// When calls leave, to any endpoint.
+    taken: BTreeSet<Instant>,
+    /// When the next call to each endpoint may leave.
+    next: BTreeMap<&'static str, Instant>,
 }
 
 impl Pace {
     pub(crate) fn new(limits: Limits) -> Self {
-        Self { limits, next: Mutex::default() }
+        Self { limits, turns: Mutex::default() }
     }
 
-    /// Waits for the turn of a call. It waits for its endpoint first, so that a crowd at one holds up no other.
+    /// Waits for the turn of a call.
     pub(crate) async fn wait(&self, endpoint: &'static str) -> Result<(), ProviderError> {
-        tokio::time::sleep_until(self.take(Some(endpoint), self.limits.each_endpoint)?).await;
-        tokio::time::sleep_until(self.take(None, self.limits.in_all)?).await;
+        tokio::time::sleep_until(self.take(endpoint)?).await;
         Ok(())
     }
 
-    fn take(&self, of: Option<&'static str>, per_second: u32) -> Result<Instant, ProviderError> {
-        let (now, mut all) = (Instant::now(), self.next.lock());
-        let next = all.entry(of).or_insert(now);
-        let turn = (*next).max(now);
+    /// The first moment that both limits allow. It may lie between the turns of others, so a crowd at one endpoint holds up
+    /// no other.
+    fn take(&self, endpoint: &'static str) -> Result<Instant, ProviderError> {
+        let (now, gap, mut turns) = (Instant::now(), self.limits.gap(self.limits.in_all), self.turns.lock());
+        while turns.taken.first().is_some_and(|&first| first + gap <= now) {
+            turns.taken.pop_first();
+        }
+        let mut turn = turns.next.get(endpoint).map_or(now, |&next| next.max(now));
+        for &taken in turns.taken.range(turn.checked_sub(gap).unwrap_or(now)..) {
+            if turn + gap <= taken {
+                break;
+            }
+            turn = turn.max(taken + gap);
+        }
         if turn > now + WAIT_MAX {
             return Err(ProviderError::Busy);
         }
-        *next = turn + self.limits.gap(per_second);
+        turns.taken.insert(turn);
+        turns.next.insert(endpoint, turn + self.limits.gap(self.limits.each_endpoint));
         Ok(turn)
     }
 }
