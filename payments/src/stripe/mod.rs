@@ -68,6 +68,19 @@ fn form(fields: &[(&str, &str)]) -> String {
     form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish()
 }
 
+/// Whether Stripe is sure to take this address. It refuses the whole session for one that it does not like.
+fn is_usual_address(email: &str) -> bool {
+    let is_made_of = |text: &str, signs: &[u8]| {
+        let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || signs.contains(&byte);
+        let is_part = |part: &str| part.bytes().all(is_plain) && !part.starts_with('-') && !part.ends_with('-');
+        text.split('.').all(|part| (1..64).contains(&part.len()) && is_part(part))
+    };
+    let Some((name, host)) = email.split_once('@') else { return false };
+    let ending = host.rsplit_once('.').map_or("", |(_, ending)| ending);
+    let has_ending = ending.len() >= 2 && ending.bytes().all(|byte| byte.is_ascii_alphabetic());
+    has_ending && name.len() <= 64 && is_made_of(name, b"-_+") && is_made_of(host, b"-")
+}
+
 /// Whether a key is one of Stripe's test mode, which has a quarter of the limit.
 pub(crate) fn is_test_key(key: &str) -> bool {
     key.contains("_test_")
@@ -157,7 +170,7 @@ impl Provider for Stripe {
                 return Err(ProviderError::UnknownCard);
             }
             let (order, payment) = (begin.order.to_string(), begin.payment.to_string());
-            let body = form(&[
+            let mut body = form(&[
                 ("mode", "payment"),
                 ("success_url", &begin.return_url),
                 ("cancel_url", &begin.return_url),
@@ -166,7 +179,6 @@ impl Provider for Stripe {
                 ("line_items[0][price_data][unit_amount]", &amounts::charged(begin.amount)?.to_string()),
                 ("line_items[0][price_data][product_data][name]", &begin.title),
                 ("client_reference_id", &order),
-                ("customer_email", &begin.email),
                 ("expires_at", &(begin.begun_at.0 / 1_000 + SESSION_SECS).to_string()),
                 // Other methods may take two weeks, and seats wait for minutes.
                 ("payment_method_types[0]", "card"),
@@ -176,6 +188,10 @@ impl Provider for Stripe {
                 ("payment_intent_data[metadata][payment]", &payment),
                 ("adaptive_pricing[enabled]", "false"),
             ]);
+            // Without it, Stripe's page asks the buyer for an address.
+            if is_usual_address(&begin.email) {
+                body = format!("{body}&{}", form(&[("customer_email", &begin.email)]));
+            }
             let key = Some(format!("{payment}-{}", begin.begun_at.0));
             let session: Session =
                 self.wire.ask(Call::post("begin", "/v1/checkout/sessions".to_owned(), key, body)).await?;
