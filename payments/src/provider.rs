@@ -214,6 +214,9 @@ pub enum ProviderError {
     /// Its limit of calls is reached. This call did nothing, but one before it may have.
     #[error("its limit of calls is reached")]
     Busy,
+    /// It takes this refund for a repeat of another one, and has done nothing. The same call works later.
+    #[error("it has just made a refund of the same amount")]
+    TooSoon,
     /// It does not accept the key of the account.
     #[error("it does not accept the key: {0}")]
     BadKey(String),

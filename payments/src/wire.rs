@@ -100,6 +100,7 @@ impl Wire {
             // The reason may quote the key.
             401 | 403 => Err(ProviderError::BadKey(reply.status.to_string())),
             404 => Ok(None),
+            _ if is_too_soon(&reply) => Err(ProviderError::TooSoon),
             429 => Err(ProviderError::Busy),
             400 | 402 | 410 | 422 => Err(ProviderError::Refused(reason())),
             _ => Err(ProviderError::NoAnswer(reason())),
@@ -133,8 +134,13 @@ impl Wire {
 fn may_pass(reply: &Reply) -> bool {
     match reply.headers.get("stripe-should-retry") {
         Some(advice) => advice == "true",
-        None => matches!(reply.status, 409 | 429 | 500..),
+        None => matches!(reply.status, 409 | 429 | 500..) && !is_too_soon(reply),
     }
+}
+
+/// Mollie refuses a second refund of the same amount from one payment for an hour. Only the words tell this from a key in use.
+fn is_too_soon(reply: &Reply) -> bool {
+    reply.status == 409 && String::from_utf8_lossy(&reply.body).to_lowercase().contains("duplicate refund")
 }
 
 /// The headers of an account whose key is a bearer token. No log shows the key.

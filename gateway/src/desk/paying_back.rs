@@ -153,6 +153,10 @@ impl Desk {
                 }
                 Ok(None)
             }
+            Err(ProviderError::TooSoon) if is_stored => {
+                let look_at = Some(schedule::refund(open.begun_at, true, self.clock.now()));
+                self.note(NoteTransaction { order, id, look_at, ..NoteTransaction::default() }).await.map(|_| None)
+            }
             Err(_) => Ok(Some(Reconciled::Unanswered)),
         }
     }

@@ -121,7 +121,7 @@ impl Desk {
             Err(error) => error,
         };
         let outcome = match error {
-            ProviderError::UnknownCard | ProviderError::ByHand => return Err(error),
+            ProviderError::UnknownCard | ProviderError::ByHand | ProviderError::TooSoon => return Err(error),
             ProviderError::NoAnswer(_) => "silent",
             ProviderError::Busy => "limited",
             ProviderError::BadKey(_) => "key",

@@ -6,6 +6,7 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep};
 use vestibule_engine::{Currency, Money, OrderId, PaymentId, Timestamp};
 use vestibule_fakes::{Fake, RefundFate, Sent, Service, Trouble};
+use vestibule_payments::bank::payout;
 use vestibule_payments::{
     BadNotice, Begin, Begun, Cancel, Cause, Notice, Payment, Provider, ProviderError, Repay, ReturnState, Status,
     Transport, settings,
@@ -204,7 +205,9 @@ async fn amounts_arrive_as_they_are_meant() {
 #[tokio::test(start_paused = true)]
 async fn an_address_that_the_engine_takes_does_not_keep_the_buyer_from_paying() {
     for rig in both() {
-        rig.begin(&Begin { email: "ada@example".to_owned(), ..rig.wish(1) }).await;
+        for (id, email) in (1..).zip(["ada@example", "a@b@c", "zoë@bühne.example", "ada@example.org"]) {
+            rig.begin(&Begin { email: email.to_owned(), ..rig.wish(id) }).await;
+        }
     }
 }
 
@@ -332,7 +335,8 @@ async fn at_mollie_a_second_refund_of_the_same_amount_waits_an_hour() {
     let rig = Rig::new(Service::Mollie);
     let payment = rig.paid(1).await;
     assert_eq!(rig.refund(1, 1_000, &payment).await, Ok(ReturnState::Done));
-    assert!(matches!(rig.refund(2, 1_000, &payment).await, Err(ProviderError::NoAnswer(_) | ProviderError::Busy)));
+    let calls = rig.fake.calls();
+    assert_eq!((rig.refund(2, 1_000, &payment).await, rig.fake.calls()), (Err(ProviderError::TooSoon), calls + 1));
     sleep(HOUR).await;
     assert_eq!((rig.refund(2, 1_000, &payment).await, rig.fake.kept()), (Ok(ReturnState::Done), 3_000));
 }
@@ -377,6 +381,11 @@ async fn the_payout_list_has_every_movement_and_the_fees() {
             Service::Mollie => [",50.00,paidout,tr_", ",-10.00,refunded,re_", ",-21.00,,,Withheld"],
         };
         assert!(wanted.iter().all(|part| csv.contains(part)), "{csv}");
+
+        let rows = payout::read(csv.as_bytes()).expect("a payout list");
+        let gross: Vec<_> = rows.iter().filter(|row| !row.is_of_account).map(|row| row.gross.amount).collect();
+        assert_eq!((gross, rows.iter().map(|row| row.fee.amount).sum()), (vec![5_000, -1_000, -4_000], 2_100), "{csv}");
+        assert!(rows[0].names.iter().any(|name| [&payment.reference, &payment.charge].contains(&name)), "{rows:?}");
     }
 }
 
