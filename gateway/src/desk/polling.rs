@@ -19,9 +19,6 @@ use vestibule_payments::{Cancel, ProviderError, Status};
 /// If the provider does not know a charge this long after it began, it counts as never made: the request that wanted to
 /// make it is over.
 const UNHEARD_AFTER: Duration = Duration::from_secs(60);
-/// The same for a provider that only has a page. Nobody is sent there before its reference is noted, so giving up is safe
-/// at any time.
-const UNSENT_AFTER: Duration = Duration::from_secs(10);
 /// If the provider does not answer for this long about a charge of an order that has ended, it is given up.
 const SILENCE_MAX: Duration = Duration::from_secs(24 * 60 * 60);
 
@@ -82,7 +79,10 @@ impl Desk {
                 let begun_at = view.payment.map_or(self.clock.now(), |(_, begun_at)| begun_at);
                 let age = Duration::from_millis((self.clock.now() - begun_at).0);
                 let is_over = match unanswered {
-                    Ok(_) if account.is_some_and(|it| !it.provider.abilities().takes_tokens) => age >= UNSENT_AFTER,
+                    // Nobody is sent to a page before its reference is noted, so only the request has to be over.
+                    Ok(_) if account.is_some_and(|it| !it.provider.abilities().takes_tokens) => {
+                        age >= self.config.provider_patience()
+                    }
                     Ok(_) => age >= UNHEARD_AFTER,
                     Err(_) => view.order.state != OrderState::PendingPayment && age >= SILENCE_MAX,
                 };
