@@ -11,7 +11,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    Dealings, MoneyView, NoteTransaction, OrderState, OrderView, PaymentId, PaymentOutcome, Refusal, RequestId,
+    Dealings, Millis, MoneyView, NoteTransaction, OrderState, OrderView, PaymentId, PaymentOutcome, Refusal, RequestId,
     TransactionState,
 };
 use vestibule_payments::{Cancel, ProviderError, Status};
@@ -19,6 +19,8 @@ use vestibule_payments::{Cancel, ProviderError, Status};
 /// If the provider does not know a charge this long after it began, it counts as never made: the request that wanted to
 /// make it is over.
 const UNHEARD_AFTER: Duration = Duration::from_secs(60);
+/// A payment that is found this late may have been disputed or refunded already. Notices of that had nothing to refer to.
+const FOUND_LATE_AFTER: Millis = Millis(10 * 60 * 1_000);
 /// If the provider does not answer for this long about a charge of an order that has ended, it is given up.
 const SILENCE_MAX: Duration = Duration::from_secs(24 * 60 * 60);
 
@@ -60,7 +62,7 @@ impl Desk {
         let note = NoteTransaction { order, id, reference: payment.reference.clone(), ..NoteTransaction::default() };
         let record = async |outcome, amount| {
             self.record_payment(order, id, (outcome, amount), RequestId(self.ids.draw())).await?;
-            Ok(Some(Reconciled::of_charge(outcome)))
+            Ok::<_, Fault>(Some(Reconciled::of_charge(outcome)))
         };
         let state = match status {
             Ok(Status::Paid { amount, charge }) => {
@@ -68,7 +70,15 @@ impl Desk {
                 if known.is_some() && charge != payment.charge {
                     self.note(NoteTransaction { charge, ..note }).await?;
                 }
-                return record(PaymentOutcome::Succeeded, amount).await;
+                let recorded = record(PaymentOutcome::Succeeded, amount).await?;
+                let is_late = has_page && known.is_some_and(|it| self.clock.now() >= it.begun_at + FOUND_LATE_AFTER);
+                if let Some(account) = account.filter(|_| is_late)
+                    && let Ok(view) = self.money_of(order).await
+                {
+                    // If this fails, the next notice about the payment finds the same.
+                    let _ = self.poll_returns(&view, (&account, id), patience).await;
+                }
+                return Ok(recorded);
             }
             Ok(Status::Failed) => return record(PaymentOutcome::Failed, payment.amount).await,
             Ok(Status::Expired) => TransactionState::Ended,
