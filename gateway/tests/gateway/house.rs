@@ -161,6 +161,9 @@ fn body_of(right: &Right, event: &str, venue: &str) -> Value {
         ("POST", "/showtimes/{showtime}/cancel") => json!({"reason": "Storm"}),
         ("PATCH", "/orders/{order}") => json!({"email": "ann@example.org"}),
         ("POST", "/orders/{order}/refunds") => json!({"reason": "ill"}),
+        ("POST", "/orders/{order}/transfers") => json!({"amount": support::eur(100)}),
+        ("POST", "/orders/{order}/own-refunds") => json!({"amount": support::eur(100), "way": "cash"}),
+        ("POST", "/showtimes/{showtime}/transfer") => json!({"days": 7, "until": "2026-12-20T00:00:00Z"}),
         _ => Value::Null,
     }
 }

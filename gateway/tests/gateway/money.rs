@@ -234,10 +234,12 @@ async fn who_pays_too_late_gets_the_money_back() {
     let till = Till::new(&bank).await;
     let order = till.order(json!({"seats": ["Stalls-A-1"]})).await;
     // The provider takes so long that the order expires and somebody else gets the seat, and then does not answer.
-    bank.seconds.store(20, Ordering::SeqCst);
+    bank.seconds.store(14, Ordering::SeqCst);
     bank.is_silent.store(true, Ordering::SeqCst);
     till.world.pass(Duration::from_secs(50)).await;
     let late = async {
+        // The charge begins in time.
+        tokio::time::sleep(Duration::from_millis(10)).await;
         till.world.pass(Duration::from_secs(11)).await;
         assert_eq!(till.see(&order).await["state"], "expired");
         let bob = till.world.guest().await;
@@ -279,4 +281,26 @@ async fn what_a_cluster_of_two_versions_owes_goes_back_once_it_is_upgraded() {
     till.world.cluster.name_history(1);
     till.until(&order, |order| order["state"] == "refunded").await;
     assert_eq!(bank.kept(), 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_charge_that_takes_longer_than_a_request_is_told_as_unknown_and_recorded() {
+    for is_newest in [false, true] {
+        let bank = Arc::new(Bank::default());
+        let till = if is_newest { Till::of(World::newest(), &bank).await } else { Till::new(&bank).await };
+        till.world.cluster.checks_levels.store(true, Ordering::SeqCst);
+        let order = till.order(json!({"seats": ["Stalls-A-1"]})).await;
+        bank.seconds.store(25, Ordering::SeqCst);
+        let asked_at = tokio::time::Instant::now();
+        till.pay(&order).await.expect_problem(503, "outcome_unknown");
+        assert!(asked_at.elapsed() < support::config().request_timeout, "the edge has not given up");
+        till.until(&order, |order| order["state"] == "completed").await;
+        bank.seconds.store(0, Ordering::SeqCst);
+        assert_eq!(till.pay(&order).await.expect(StatusCode::OK)["status"], "succeeded");
+        assert_eq!(bank.kept(), 5_000);
+
+        till.refund(&order, json!({"reason": "ill"})).await.expect(StatusCode::ACCEPTED);
+        till.until(&order, |order| order["state"] == "refunded").await;
+        assert_eq!(bank.kept(), 0);
+    }
 }

@@ -4,6 +4,7 @@
 pub mod browser;
 pub mod described;
 pub mod nodes;
+pub mod shop;
 
 use aws_lc_rs::encoding::{AsDer, Pkcs8V1Der};
 use aws_lc_rs::rsa::KeySize;
@@ -86,8 +87,12 @@ pub struct LocalCluster {
     pub queries: AtomicU64,
     /// The number of commands.
     pub commands: AtomicU64,
+    /// The bytes of all commands since it was set.
+    pub log: Mutex<Option<Vec<u8>>>,
     /// Whether the next watch fails with `TooOld`.
     pub too_old: AtomicBool,
+    /// Whether a shard group refuses the commands of a higher level than its own.
+    pub checks_levels: AtomicBool,
     /// Whether all invariants are checked after every command.
     pub audits: AtomicBool,
     /// Watches up to this number, counted from 1, deliver nothing.
@@ -156,8 +161,10 @@ impl LocalCluster {
             down: AtomicBool::new(false),
             queries: AtomicU64::new(0),
             commands: AtomicU64::new(0),
+            log: Mutex::default(),
             behind: AtomicBool::new(false),
             too_old: AtomicBool::new(false),
+            checks_levels: AtomicBool::new(false),
             audits: AtomicBool::new(true),
             silent: AtomicU64::new(0),
             watches: AtomicU64::new(0),
@@ -243,6 +250,12 @@ impl LocalCluster {
         machines.shards.values().for_each(|shard| shard.audit().unwrap());
     }
 
+    fn is_too_new(&self, group: GroupId, envelope: &[u8]) -> bool {
+        let needs = || codec::decode::<Envelope<ShardCommand>>(envelope).unwrap().command.needs().group;
+        self.checks_levels.load(Ordering::SeqCst)
+            && self.machines.lock().shards.get(&group).is_some_and(|shard| needs() > StateMachine::level(shard))
+    }
+
     fn fault(&self) -> Option<Fault> {
         let mut fault = self.fault.lock();
         match &mut *fault {
@@ -271,7 +284,7 @@ impl Cluster for LocalCluster {
                 return Err(ProposeError::NoLeader(group));
             }
             self.stalled.subscribe().wait_for(|stalled| !stalled).await.unwrap();
-            let fault = self.fault();
+            let fault = if self.is_too_new(group, &envelope) { Some(Fault::LowLevel) } else { self.fault() };
             match fault {
                 Some(Fault::NoLeader) => return Err(ProposeError::NoLeader(group)),
                 Some(Fault::LowLevel) => return Err(ProposeError::Malformed("the command needs level 2".into())),
@@ -282,6 +295,9 @@ impl Cluster for LocalCluster {
                 Some(Fault::LostAnswer) | None => {}
             }
             self.commands.fetch_add(1, Ordering::SeqCst);
+            if let Some(log) = &mut *self.log.lock() {
+                log.extend(&envelope);
+            }
             let at = self.clock.now();
             let (reply, position) = {
                 let audits = self.audits.load(Ordering::SeqCst);
@@ -497,7 +513,12 @@ impl World {
 
     /// The same with other prices.
     pub async fn priced_showtime(&self, venue: Value, sale: Value, prices: Value) -> String {
-        let token = self.organizer().await;
+        self.showtime_of("Theatre Royal", venue, sale, prices).await
+    }
+
+    /// The same for any house.
+    pub async fn showtime_of(&self, house: &str, venue: Value, sale: Value, prices: Value) -> String {
+        let token = self.gateway.organizer_token(house).await.unwrap().token;
         let venue = self.post("/venues").token(&token).json(venue).send().await.expect(StatusCode::CREATED);
         let event = self.post("/events").token(&token).json(json!({"title": "Hamlet"})).send().await;
         let event = event.expect(StatusCode::CREATED);
@@ -605,6 +626,9 @@ impl World {
     pub fn call(&self, method: &str, path: &str) -> Call<'_> {
         let uri = if path.starts_with("/showtimes")
             || ["/admin", "/auth", "/venues", "/events", "/holds", "/orders"].iter().any(|p| path.starts_with(p))
+            || ["/ledger", "/statements", "/payouts", "/webhooks", "/sandbox/payments"]
+                .iter()
+                .any(|p| path.starts_with(p))
         {
             format!("/api/v1{path}")
         } else {

@@ -1,0 +1,495 @@
+//! Payments on the pages of Stripe and Mollie, and their bad moments.
+
+use crate::support::shop::{HOUSE, MINUTE, SECOND, SERVICES, SITE, Shop, TIME_TO_PAY, lines, text};
+use crate::support::{Fault, START, World, config, eur};
+use bytes::Bytes;
+use futures::future::BoxFuture;
+use http::{HeaderMap, Method, StatusCode};
+use serde_json::{Value, json};
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use vestibule_fakes::{Fake, Sent, Service, Trouble};
+use vestibule_gateway::GatewayConfig;
+use vestibule_payments::{Accounts, Reply, Transport, settings};
+
+#[tokio::test(start_paused = true)]
+async fn a_buyer_pays_on_the_page_of_the_provider() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        let order = shop.order("A-1").await;
+        let away = shop.pay(&order, "pay").await.expect(StatusCode::ACCEPTED);
+        let reference = fake.last_payment();
+        assert_eq!((text(&away["redirectUrl"]), &away["amount"]), (fake.url_of(&reference), &eur(5_000)));
+        let page = fake.page(&reference).unwrap();
+        assert_eq!(page.return_url, format!("{SITE}/paid/{}/{}", order.id, text(&away["paymentId"])));
+        assert!(page.title.starts_with("Hamlet") && page.price == "50.00 EUR", "{page:?}");
+        assert!(page.notice_url.is_none_or(|url| url == format!("{SITE}/api/v1/webhooks/payments/main")));
+        assert_eq!((&*shop.story(&order).await, &*shop.seat("A-1")), ("payment open 5000", "held"));
+
+        assert!(fake.pay(&reference));
+        shop.hear(&fake).await;
+        assert_eq!((&*shop.story(&order).await, &*shop.seat("A-1")), ("payment done 5000", "sold"));
+        assert_eq!(shop.pay(&order, "pay").await.expect(StatusCode::OK)["status"], "succeeded");
+        shop.pay(&order, "again").await.expect_problem(409, "wrong_order_state");
+        assert_eq!(fake.payments().len(), 1);
+
+        let path = format!("/orders/{}/transactions", order.id);
+        assert_eq!(lines(&shop.read(&path).await["items"], &["/way", "/reference"]), [format!("main {reference}")]);
+        let own = shop.world.get(&path).token(&order.token).send().await.expect(StatusCode::OK);
+        assert_eq!(own["items"][0]["reference"], Value::Null);
+        shop.world.get(&path).token(&shop.world.guest().await).send().await.expect(StatusCode::NOT_FOUND);
+        let opera = shop.world.gateway.organizer_token("Opera").await.unwrap().token;
+        shop.world.get(&path).token(&opera).send().await.expect(StatusCode::NOT_FOUND);
+        shop.world.cluster.audit();
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_declined_buyer_tries_again() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        let order = shop.order("A-1").await;
+        assert!(fake.decline(&shop.leave(&order).await));
+        shop.pay(&order, "again").await.expect(StatusCode::ACCEPTED);
+        assert!(fake.pay(&fake.last_payment()));
+        shop.hear(&fake).await;
+        let wanted = match service {
+            Service::Stripe => "payment done 5000",
+            Service::Mollie => "payment failed 5000, payment done 5000",
+        };
+        assert_eq!((&*shop.story(&order).await, fake.kept()), (wanted, 5_000));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn two_tabs_lead_to_one_payment() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        let (order, other) = (shop.order("A-1").await, shop.through(shop.world.another_gateway_at(&fake)));
+        let reference = shop.leave(&order).await;
+        for key in ["pay", "another tab"] {
+            let away = other.pay(&order, key).await.expect(StatusCode::ACCEPTED);
+            assert_eq!(text(&away["redirectUrl"]), fake.url_of(&reference));
+        }
+        assert!(fake.pay(&reference));
+        other.pay(&order, "a third tab").await.expect_problem(409, "wrong_order_state");
+        assert_eq!((&*shop.story(&order).await, fake.payments().len()), ("payment done 5000", 1));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_double_click_does_not_end_the_payment_that_the_buyer_was_sent_to() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        let order = shop.order("A-1").await;
+        // The first request is answered, and the second one tries in vain until after that.
+        fake.trouble(Trouble::Slow(2 * SECOND), 1);
+        let second = async {
+            tokio::time::sleep(SECOND).await;
+            fake.trouble(Trouble::Down, 4);
+            shop.pay(&order, "pay").await
+        };
+        let (reference, _) = tokio::join!(shop.leave(&order), second);
+        assert_eq!(shop.story(&order).await, "payment open 5000");
+        assert!(fake.pay(&reference));
+        shop.until(&order, "state", "completed").await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_transfer_is_chosen_only_once_the_page_cannot_be_paid() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        shop.offer_transfers(7).await;
+        let order = shop.order("A-1").await;
+        let reference = shop.leave(&order).await;
+        if service == Service::Mollie {
+            // Mollie does not end a payment by card on request.
+            shop.pay_by(&order, "transfer", json!({"type": "transfer"}))
+                .await
+                .expect_problem(409, "payment_in_progress");
+            assert!(fake.decline(&reference));
+        }
+        shop.choose_transfer(&order).await;
+        assert!(!fake.pay(&reference));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn who_pays_in_two_ways_gets_one_payment_back() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        shop.offer_transfers(7).await;
+        let order = shop.order("A-1").await;
+        shop.choose_transfer(&order).await;
+        let reference = shop.leave(&order).await;
+        assert!(fake.pay(&reference));
+        shop.book(&order, "transfers", json!({"amount": eur(5_000)})).await.expect(StatusCode::OK);
+        shop.hear(&fake).await;
+        let view = shop.until(&order, "refunded", eur(5_000)).await;
+        assert_eq!((&view["state"], &view["captured"], fake.kept()), (&json!("completed"), &eur(10_000), 0));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn money_after_the_deadline_buys_free_seats_or_goes_back() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        let (lucky, late) = (shop.order("A-1").await, shop.order("B-1").await);
+        let references = [shop.leave(&lucky).await, shop.leave(&late).await];
+        assert!(references.iter().all(|reference| fake.pay_later(reference)));
+        assert_eq!(shop.pay(&lucky, "pay").await.expect(StatusCode::ACCEPTED)["status"], "pending");
+        shop.pay(&lucky, "another tab").await.expect_problem(409, "payment_in_progress");
+        shop.until(&late, "state", "expired").await;
+        assert_eq!((&*shop.story(&late).await, &*shop.seat("A-1")), ("payment pending 5000", "available"));
+        shop.order("B-1").await;
+
+        references.iter().for_each(|reference| fake.settle(reference, true));
+        shop.hear(&fake).await;
+        assert_eq!((&shop.see(&lucky).await["state"], &*shop.seat("A-1")), (&json!("completed"), "sold"));
+        shop.until(&late, "state", "refunded").await;
+        assert_eq!((fake.taken(), fake.kept(), &*shop.seat("B-1")), (10_000, 5_000, "held"));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn stripes_session_is_ended_shortly_before_the_deadline() {
+    let (shop, fake) = Shop::at(Service::Stripe).await;
+    let order = shop.order("A-1").await;
+    let reference = shop.leave(&order).await;
+    shop.run(TIME_TO_PAY - 20 * SECOND, SECOND).await;
+    assert!(fake.is_open(&reference));
+    shop.until_story(&order, "payment ended 5000").await;
+    assert_eq!((&shop.see(&order).await["state"], fake.pay(&reference)), (&json!("pendingPayment"), false));
+    assert_eq!(shop.pay(&order, "pay").await.expect(StatusCode::OK)["status"], "failed");
+    shop.until(&order, "state", "expired").await;
+    assert!(shop.seat("A-1") == "available" && fake.calls() <= 4, "{} calls", fake.calls());
+}
+
+#[tokio::test(start_paused = true)]
+async fn mollies_page_outlives_the_order_and_is_watched_until_it_ends() {
+    let (shop, fake) = Shop::at(Service::Mollie).await;
+    let (late, gone) = (shop.order("A-1").await, shop.order("B-1").await);
+    let reference = shop.leave(&late).await;
+    shop.leave(&gone).await;
+    shop.until(&late, "state", "expired").await;
+    assert!(fake.pay(&reference));
+    shop.until(&late, "state", "completed").await;
+    shop.run(20 * MINUTE, 10 * SECOND).await;
+    assert_eq!((&*shop.story(&gone).await, &*shop.seat("B-1")), ("payment ended 5000", "available"));
+    assert!(fake.calls() < 60, "{} calls", fake.calls());
+}
+
+#[tokio::test(start_paused = true)]
+async fn who_cancels_while_paying_gets_the_money_back() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        let order = shop.order("A-1").await;
+        assert!(fake.pay(&shop.leave(&order).await));
+        shop.cancel(&order).await;
+        shop.until(&order, "state", "refunded").await;
+        assert_eq!((fake.taken(), fake.kept(), &*shop.seat("A-1")), (5_000, 0, "available"));
+
+        // The other way round, Stripe's page takes no more money, and Mollie's does.
+        let order = shop.order("B-1").await;
+        let reference = shop.leave(&order).await;
+        shop.cancel(&order).await;
+        shop.run(SECOND, SECOND).await;
+        let has_paid = fake.pay(&reference);
+        assert_eq!(has_paid, service == Service::Mollie);
+        shop.hear(&fake).await;
+        shop.until(&order, "state", if has_paid { "refunded" } else { "canceled" }).await;
+        assert_eq!((fake.kept(), &*shop.seat("B-1")), (0, "available"));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn after_the_sale_has_closed_only_money_in_time_buys_seats() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        let (prompt, late) = (shop.order("A-1").await, shop.order("B-1").await);
+        let reference = shop.leave(&late).await;
+        assert!(fake.pay_later(&reference));
+        let close = format!("/showtimes/{}/queue/close", shop.showtime);
+        assert!(shop.staff("POST", &close, Value::Null).await.status.is_success());
+        shop.buy(&fake, &prompt).await;
+        shop.until(&late, "state", "expired").await;
+        fake.settle(&reference, true);
+        shop.until(&late, "state", "refunded").await;
+        assert_eq!((fake.kept(), &*shop.seat("B-1")), (5_000, "available"));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_buyer_is_back_before_the_notice() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        let order = shop.order("A-1").await;
+        assert!(fake.pay(&shop.leave(&order).await));
+        let paid = shop.pay(&order, "pay").await.expect(StatusCode::OK);
+        assert_eq!((&paid["status"], &paid["order"]["state"]), (&json!("succeeded"), &json!("completed")));
+        shop.hear(&fake).await;
+        assert_eq!(shop.story(&order).await, "payment done 5000");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_payment_is_found_without_its_buyer_and_without_a_notice() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        let (early, late) = (shop.order("A-1").await, shop.order("B-1").await);
+        assert!(fake.pay(&shop.leave(&early).await));
+        let reference = shop.leave(&late).await;
+        shop.run(TIME_TO_PAY - 20 * SECOND, SECOND).await;
+        assert_eq!(shop.see(&early).await["state"], "completed");
+        assert!(fake.pay(&reference));
+        shop.run(19 * SECOND, SECOND).await;
+        assert_eq!(shop.see(&late).await["state"], "completed", "before its seat comes free");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_gateway_dies_before_it_has_sent_the_buyer_away() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        let (same, fresh) = (shop.order("A-1").await, shop.order("B-1").await);
+        for order in [&same, &fresh] {
+            // The payment is opened and the provider makes its page, but the reference is never noted.
+            fake.trouble(Trouble::Slow(SECOND), 1);
+            let dies = async {
+                tokio::time::sleep(SECOND / 2).await;
+                *shop.world.cluster.fault.lock() = Some((0, Fault::TooLarge));
+            };
+            let (answer, ()) = tokio::join!(shop.pay(order, "pay"), dies);
+            assert!(!answer.status.is_success());
+        }
+        shop.stop_reconciling();
+        let (other, made) = (shop.through(shop.world.another_gateway_at(&fake)), fake.payments());
+        assert_eq!(made.len(), 2);
+
+        other.run(2 * SECOND, SECOND).await;
+        assert_eq!(other.buy(&fake, &same).await, made[0], "the same key leads to the same page");
+        other.pay(&fresh, "again").await.expect_problem(409, "payment_in_progress");
+        other.until_story(&fresh, "payment ended 5000").await;
+        other.pay(&fresh, "again").await.expect(StatusCode::ACCEPTED);
+        assert!(fake.pay(&fake.last_payment()));
+        other.hear(&fake).await;
+        assert_eq!((&other.see(&fresh).await["state"], fake.taken()), (&json!("completed"), 10_000));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_provider_is_down_for_ten_minutes() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        let (paid, unpaid) = (shop.order("A-1").await, shop.order("B-1").await);
+        assert!(fake.pay(&shop.leave(&paid).await));
+        fake.trouble(Trouble::Down, u32::MAX);
+        shop.pay(&unpaid, "pay").await.expect_problem(503, "provider_unavailable");
+        shop.deliver("main", &fake.take_notices()[0]).await.expect_problem(503, "provider_unavailable");
+        shop.run(10 * MINUTE, 4 * SECOND).await;
+        assert_eq!(
+            (&shop.see(&paid).await["state"], &*shop.story(&paid).await),
+            (&json!("expired"), "payment open 5000")
+        );
+        assert!(fake.calls() < 100 && shop.count(&["provider_errors", "silent"]).await > 0, "{} calls", fake.calls());
+
+        fake.recover();
+        shop.until(&paid, "state", "completed").await;
+        assert_eq!((&shop.see(&unpaid).await["state"], fake.kept()), (&json!("expired"), 5_000));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn errors_of_a_provider_pass_unseen_or_leave_the_order_payable() {
+    let troubles = [409, 429, 500].map(Trouble::Status).into_iter().chain([Trouble::LosesAnswer]);
+    for (service, trouble) in troubles.flat_map(|trouble| SERVICES.map(|service| (service, trouble))) {
+        let (shop, fake) = Shop::at(service).await;
+        let (first, second) = (shop.order("A-1").await, shop.order("B-1").await);
+        fake.trouble(trouble, 2);
+        shop.buy(&fake, &first).await;
+
+        fake.trouble(trouble, u32::MAX);
+        shop.pay(&second, "pay").await.expect_problem(503, "provider_unavailable");
+        fake.recover();
+        shop.run(SECOND, SECOND).await;
+        shop.buy(&fake, &second).await;
+        assert_eq!(fake.taken(), 10_000, "{trouble:?}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_replayed_500_does_not_spoil_the_next_try() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        let order = shop.order("A-1").await;
+        fake.trouble(Trouble::Stored500, 1);
+        shop.pay(&order, "pay").await.expect_problem(503, "provider_unavailable");
+        shop.run(SECOND, SECOND).await;
+        shop.buy(&fake, &order).await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_slow_provider_has_all_the_time_that_a_request_waits() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        shop.run(3 * SECOND, SECOND).await;
+        for seat in ["A-1", "B-1"] {
+            let order = shop.order(seat).await;
+            fake.trouble(Trouble::Slow(14 * SECOND), 1);
+            tokio::join!(shop.leave(&order), shop.run(16 * SECOND, SECOND));
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn another_amount_or_currency_buys_nothing_and_goes_back() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        for (seat, amount, currency) in [("A-1", 4_999, "EUR"), ("A-2", 5_001, "EUR"), ("A-3", 5_000, "USD")] {
+            let order = shop.order(seat).await;
+            assert!(fake.pay_other(&shop.leave(&order).await, amount, currency));
+            shop.hear(&fake).await;
+            shop.until_story(&order, &format!("payment done {amount}, refund done {amount}")).await;
+            assert_eq!((&shop.see(&order).await["state"], fake.kept()), (&json!("pendingPayment"), 0));
+            shop.pay(&order, "again").await.expect(StatusCode::ACCEPTED);
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_notice_of_stripe_that_is_forged_old_or_for_another_account_is_refused() {
+    let (shop, fake) = Shop::at(Service::Stripe).await;
+    let order = shop.order("A-1").await;
+    assert!(fake.pay(&shop.leave(&order).await));
+    let (real, calls) = (fake.take_notices().remove(0), fake.calls());
+    let stranger = shop.world.fake(Service::Stripe, "https://pay.example");
+    let wrong = [
+        Sent { headers: Vec::new(), ..real.clone() },
+        Sent { body: [&real.body[..], b" "].concat(), ..real.clone() },
+        fake.signed(&real.body, START - 301_000),
+        stranger.signed(&real.body, START),
+        fake.signed(b"no JSON", START),
+    ];
+    for notice in &wrong {
+        shop.deliver("main", notice).await.expect_problem(400, "invalid_notice");
+    }
+    shop.deliver("other", &real).await.expect_problem(404, "not_found");
+    assert_eq!((&*shop.story(&order).await, fake.calls()), ("payment open 5000", calls));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_notice_is_not_believed_and_may_be_repeated() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        let order = shop.order("A-1").await;
+        let reference = shop.leave(&order).await;
+        let claim = |id: &str| match service {
+            Service::Mollie => Sent { headers: Vec::new(), body: format!("id={id}&status=paid").into_bytes() },
+            Service::Stripe => {
+                let session = json!({"id": id, "status": "complete", "payment_status": "paid"});
+                let event = json!({"type": "checkout.session.completed", "data": {"object": session}});
+                fake.signed(event.to_string().as_bytes(), START)
+            }
+        };
+        for id in [&reference, "tr_of_another_shop"] {
+            shop.deliver("main", &claim(id)).await.expect(StatusCode::NO_CONTENT);
+        }
+        assert_eq!(shop.story(&order).await, "payment open 5000");
+
+        assert!(fake.pay(&reference));
+        let (notice, calls) = (fake.take_notices().remove(0), fake.calls());
+        for answer in futures::future::join_all((0..50).map(|_| shop.deliver("main", &notice))).await {
+            answer.expect(StatusCode::NO_CONTENT);
+        }
+        assert_eq!(
+            (&*shop.story(&order).await, &shop.see(&order).await["captured"]),
+            ("payment done 5000", &eur(5_000))
+        );
+        assert!(fake.calls() <= calls + 3, "{} calls", fake.calls() - calls);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn stripe_is_not_asked_for_less_than_it_takes() {
+    let (shop, fake) = Shop::at(Service::Stripe).await;
+    let prices = json!({"prices": {"Stalls": eur(49), "Circle": eur(49)}});
+    assert!(shop.staff("PATCH", &format!("/showtimes/{}/prices", shop.showtime), prices).await.status.is_success());
+    let cheap = shop.order("A-1").await;
+    shop.pay(&cheap, "pay").await.expect_problem(422, "payment_refused");
+    assert_eq!(fake.calls(), 0);
+}
+
+/// Carries each call to the fake that has its address.
+struct Both(Fake, Fake);
+
+impl Transport for Both {
+    fn send(
+        &self,
+        method: Method,
+        url: String,
+        headers: HeaderMap,
+        body: Bytes,
+    ) -> BoxFuture<'_, Result<Reply, String>> {
+        if url.starts_with("https://stripe.example") { &self.0 } else { &self.1 }.send(method, url, headers, body)
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_house_has_its_account_and_no_secret_reaches_the_cluster() {
+    let world = World::newest();
+    *world.cluster.log.lock() = Some(Vec::new());
+    let stripe = world.fake(Service::Stripe, "https://stripe.example");
+    let mollie = world.fake(Service::Mollie, "https://mollie.example");
+    let id = world.gateway.organizer_token("Opera").await.unwrap().organisation;
+    let file = format!("{}{}organisations = [\"{id}\"]\n", stripe.settings("main"), mollie.settings("opera"));
+    let transport: Arc<dyn Transport> = Arc::new(Both(stripe.clone(), mollie.clone()));
+    let accounts = settings::read(&file, &transport).unwrap();
+    let gateway = || world.another_gateway_that(|gateway| gateway.with_accounts(accounts.clone()).unwrap());
+    let (theatre, opera) = (Shop::open(gateway(), HOUSE).await, Shop::open(gateway(), "Opera").await);
+
+    let (play, aria) = (theatre.order("A-1").await, opera.order("A-1").await);
+    let session = theatre.buy(&stripe, &play).await;
+    let reference = opera.leave(&aria).await;
+    assert!(mollie.pay(&reference));
+    // An account speaks only for its own payments.
+    let event = json!({"type": "checkout.session.completed", "data": {"object": {"id": reference}}});
+    opera.deliver("main", &stripe.signed(event.to_string().as_bytes(), START)).await.expect(StatusCode::NO_CONTENT);
+    assert_eq!(opera.story(&aria).await, "payment open 5000");
+    opera.deliver("opera", &mollie.take_notices()[0]).await.expect(StatusCode::NO_CONTENT);
+    opera.refund(&aria, json!({})).await;
+    opera.until(&aria, "state", "refunded").await;
+    assert_eq!([stripe.taken(), stripe.kept(), mollie.taken(), mollie.kept()], [5_000, 5_000, 5_000, 0]);
+
+    let log = String::from_utf8_lossy(&world.cluster.log.lock().take().unwrap()).into_owned();
+    let secrets: Vec<&str> = file.split('"').filter(|part| part.contains("_fake")).collect();
+    assert!(log.contains(&session) && secrets.len() == 3 && !secrets.iter().any(|secret| log.contains(secret)));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_provider_with_a_page_takes_no_test_card() {
+    for service in SERVICES {
+        let (shop, fake) = Shop::at(service).await;
+        let (order, commands) = (shop.order("A-1").await, shop.world.cluster.commands.load(Ordering::SeqCst));
+        let answer = shop.pay_by(&order, "token", json!({"type": "card", "token": "tok_ok"})).await;
+        assert_eq!((&*answer.code(), shop.world.cluster.commands.load(Ordering::SeqCst)), ("unknown_card", commands));
+        let reference = shop.leave(&order).await;
+        let sandbox = shop.world.post(&format!("/sandbox/payments/{reference}")).json(json!({"action": "pay"}));
+        sandbox.send().await.expect_problem(404, "not_found");
+        assert_eq!(fake.taken(), 0);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_time_limit_that_leaves_a_provider_no_time_is_refused_at_start() {
+    let world = World::new();
+    let start = |request_timeout| {
+        let gateway = world.another_gateway_with(GatewayConfig { request_timeout, ..config() }).gateway;
+        gateway.with_sandbox(Accounts::default()).err().map(|error| error.code)
+    };
+    assert_eq!((start(2 * SECOND).as_deref(), start(3 * SECOND)), (Some("invalid_request_timeout"), None));
+    for request_timeout in [3 * SECOND, 20 * SECOND, 10 * MINUTE] {
+        assert!(GatewayConfig { request_timeout, ..config() }.provider_patience() < request_timeout);
+    }
+}
