@@ -20,7 +20,7 @@ use vestibule_engine::{BY_TRANSFER, OrganisationId, WAY_LEN_MAX};
 use vestibule_outbound::Address;
 
 /// Ways that are no account's.
-const RESERVED: [&str; 5] = [BY_TRANSFER, "cash", "card", "free", crate::sandbox::NAME];
+const RESERVED: [&str; 6] = [BY_TRANSFER, "cash", "offset", "card", "free", crate::sandbox::NAME];
 /// Mollie's methods that settle while the buyer is there. It shows those that the account has switched on.
 const MOLLIE_METHODS: [&str; 6] = ["creditcard", "applepay", "ideal", "bancontact", "eps", "paypal"];
 

@@ -24,7 +24,8 @@ pub struct LedgerBody {
 #[serde(rename_all = "camelCase")]
 pub struct LedgerLineBody {
     pub at: Time,
-    /// `payment`, `refund`, `bounce` (a refund came back), `dispute`, `disputeWon` or `outsideRefund`.
+    /// `payment`, `refund`, `bounce` (a refund came back), `dispute`, `disputeWon`, `outsideRefund` or `offset` (the counterpart of a
+    /// refund that moves no money, since a dispute or an outside refund has moved it before).
     pub kind: &'static str,
     pub way: String,
     /// Above 0 if it came to the house.

@@ -63,7 +63,7 @@ pub struct TransactionBody {
     pub payment_id: String,
     pub kind: Kind,
     pub state: State,
-    /// The name of the account at a provider, `transfer` or `cash`.
+    /// The name of the account at a provider, `transfer`, `cash`, or `offset` for a refund of money that was taken back before.
     pub way: String,
     pub amount: MoneyBody,
     pub begun_at: Time,

@@ -1,6 +1,6 @@
 //! The books of a house: all money that moved in a span of days, what is still owed, and a provider's payouts beside them.
 
-use super::paying_back::Repayment;
+use super::paying_back::{OFFSET, Repayment};
 use super::state::Desk;
 use super::venues::time_zone;
 use crate::ground::fault::{Fault, out_of_bounds};
@@ -88,6 +88,7 @@ pub(crate) fn kind_of(line: &LedgerLine) -> &'static str {
     match (line.kind, line.amount.amount > 0) {
         (TransactionKind::Payment, _) => "payment",
         (TransactionKind::Refund, false) => "refund",
+        (TransactionKind::OutsideRefund, true) if line.way == OFFSET => "offset",
         (TransactionKind::Refund | TransactionKind::OutsideRefund, true) => "bounce",
         (TransactionKind::OutsideRefund, false) => "outsideRefund",
         (TransactionKind::Dispute, false) => "dispute",
@@ -235,6 +236,12 @@ impl Desk {
                 ));
             }
         }
+        // Such a refund moves no money: what was taken back before counts as refunded from now on.
+        let counterpart = |line: &LedgerLine| {
+            let amount = Money { amount: -line.amount.amount, ..line.amount };
+            LedgerLine { kind: TransactionKind::OutsideRefund, amount, ..line.clone() }
+        };
+        lines.extend(lines.iter().filter(|line| line.way == OFFSET).map(counterpart).collect::<Vec<_>>());
         lines.sort_by_key(|line| (line.at, line.order));
         Ok(lines)
     }

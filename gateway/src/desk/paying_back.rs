@@ -12,9 +12,12 @@ use vestibule_cluster::CallError;
 use vestibule_engine::TransactionState::{Done, Ended, Failed, Open, Pending};
 use vestibule_engine::{
     BY_TRANSFER, DueRefund, Money, MoneyView, NoteTransaction, NoteWithdrawal, OpenRefund, OrganisationId, PaymentId,
-    PaymentOutcome, PaymentView, RecordRefund, RequestId, ShardCommand, Transaction, TransactionKind,
+    PaymentOutcome, PaymentView, RecordOwnRefund, RecordRefund, RequestId, ShardCommand, Transaction, TransactionKind,
 };
 use vestibule_payments::{Account, Cause, ProviderError, Repay, Return, ReturnState};
+
+/// The way of a refund that moves no money, since a dispute or a refund in the provider's own pages has moved it before.
+pub(crate) const OFFSET: &str = "offset";
 
 /// How the next refund of an order goes.
 pub(super) enum Route {
@@ -22,6 +25,10 @@ pub(super) enum Route {
     Provider { account: Account, of: Option<PaymentId>, amount: Money },
     /// The house has to pay this much itself.
     ByHand(Money),
+    /// The buyer has this much already. It only has to be booked, under this id.
+    Offset(PaymentId, Money),
+    /// The buyer's bank has taken the money, and it is open who keeps it.
+    Disputed,
 }
 
 /// How the next refund of an order stands.
@@ -33,6 +40,8 @@ pub(crate) enum Repayment {
     Pending,
     /// The last try has failed. There will be another.
     Failed,
+    /// It waits for the end of a dispute.
+    Disputed,
     /// The house has to pay this much itself.
     ByHand(Money),
 }
@@ -44,6 +53,7 @@ impl Repayment {
             Self::Asked => "asked",
             Self::Pending => "pending",
             Self::Failed => "failed",
+            Self::Disputed => "disputed",
             Self::ByHand(_) => "by_hand",
         }
     }
@@ -67,7 +77,7 @@ fn source(view: &MoneyView, due: &DueRefund) -> Option<(PaymentId, i64)> {
     let mut left: Vec<(PaymentId, i64)> =
         all.clone().filter(|it| !it.refund).map(|it| (it.payment, it.amount.amount - gone(it.payment))).collect();
     // What the house has paid itself names no payment. It counts against transfers first.
-    let loose = all.filter(|it| it.refund && known(it.payment).is_none_or(|it| it.of.is_none()));
+    let loose = all.filter(|it| it.refund && known(it.payment).is_none_or(|it| it.of.is_none() && it.way != OFFSET));
     let mut loose: i64 = loose.map(|it| it.amount.amount).sum();
     for only_transfers in [true, false] {
         for (_, left) in
@@ -78,6 +88,19 @@ fn source(view: &MoneyView, due: &DueRefund) -> Option<(PaymentId, i64)> {
         }
     }
     left.into_iter().find(|(_, left)| *left > 0)
+}
+
+/// How a refund goes when nothing is left of the payments. Paying what was taken back already would pay it twice.
+fn without_source(view: &MoneyView, due: &DueRefund) -> Route {
+    let all = view.dealings.transactions.iter().filter(|it| it.amount.currency == due.amount.currency);
+    let taken = all.clone().filter(|it| matches!(it.kind, TransactionKind::Dispute | TransactionKind::OutsideRefund));
+    let offset: i64 = all.filter(|it| it.way == OFFSET).map(|it| it.amount.amount).sum();
+    let rest = taken.clone().filter(|it| it.state == Done).map(|it| it.amount.amount).sum::<i64>() - offset;
+    if rest > 0 {
+        let id = payment_id(view.order.order, &format!("{OFFSET}\0{offset}{}", due.amount.currency));
+        return Route::Offset(id, Money { amount: rest.min(due.amount.amount), ..due.amount });
+    }
+    if taken.clone().any(Transaction::is_under_way) { Route::Disputed } else { Route::ByHand(due.amount) }
 }
 
 impl Desk {
@@ -100,7 +123,7 @@ impl Desk {
             Some((id, left)) => {
                 through(view.dealings.get(id), Some(id), Money { amount: due.amount.amount.min(left), ..due.amount })
             }
-            None => Route::ByHand(due.amount),
+            None => without_source(view, due),
         }
     }
 
@@ -111,6 +134,7 @@ impl Desk {
             (Some(Pending), _) => Repayment::Pending,
             (Some(Open), _) if due.failures == 0 => Repayment::Asked,
             (_, Route::ByHand(amount)) => Repayment::ByHand(amount),
+            (_, Route::Disputed) => Repayment::Disputed,
             _ if due.failures > 0 => Repayment::Failed,
             _ => Repayment::Asked,
         })
@@ -119,8 +143,16 @@ impl Desk {
     /// Asks the provider for the next refund of an order, or how it stands, and records the answer.
     pub(super) async fn pay_refund(&self, view: &MoneyView, due: DueRefund) -> Result<Option<Reconciled>, Fault> {
         let (order, id) = (view.order.order, due.refund);
-        let Route::Provider { account, of, amount } = self.route(self.house_of(view).await?, view, &due) else {
-            return Ok(None);
+        let (account, of, amount) = match self.route(self.house_of(view).await?, view, &due) {
+            Route::Provider { account, of, amount } => (account, of, amount),
+            Route::Offset(refund, amount) => {
+                let (way, at, memo) = (OFFSET.to_owned(), self.clock.now(), String::new());
+                let record = ShardCommand::RecordOwnRefund(RecordOwnRefund { order, refund, amount, way, at, memo });
+                // It is refused if the order was paid back in another way meanwhile.
+                let applied = self.cluster.shard(order.group(), RequestId(self.ids.draw()), record).await?;
+                return Ok(applied.result.is_ok().then_some(Reconciled::Refunded));
+            }
+            Route::ByHand(_) | Route::Disputed => return Ok(None),
         };
         let open = OpenRefund { order, refund: id, of, way: account.name.clone(), amount };
         let (open, is_stored) = match view.dealings.get(id) {

@@ -145,7 +145,7 @@ impl Desk {
     }
 
     async fn reconcile_refund(&self, view: &MoneyView, due: DueRefund) -> Result<Option<Reconciled>, Fault> {
-        if let Route::ByHand(_) = self.route(self.house_of(view).await?, view, &due) {
+        if let Route::ByHand(_) | Route::Disputed = self.route(self.house_of(view).await?, view, &due) {
             return Ok(None);
         }
         let is_pending = view.dealings.get(due.refund).is_some_and(|it| it.state == TransactionState::Pending);

@@ -13,7 +13,7 @@ use vestibule_web::views::{Awaited, Invoice, Notice};
 pub(super) async fn read(visit: &Visit, here: &OrderHere, is_leaving: bool) -> Result<Option<OrderMoney>, Problem> {
     let (desk, order) = (&visit.desk, &here.order);
     let is_unpaid = order.state == OrderState::PendingPayment;
-    if matches!(order.state, OrderState::Completed | OrderState::Refunded) && order.refund_due.amount == 0 {
+    if order.state == OrderState::Completed && order.refund_due.amount == 0 {
         return Ok(None);
     }
     let found = match patiently(|| desk.see_money(here, false)).await {
@@ -43,7 +43,8 @@ pub(super) async fn tell(
     if order.state != OrderState::PendingPayment {
         visit.details.pay.unbought = unbought(visit, found).await;
         visit.details.pay.may_arrive = found.view.payment.is_some() || dealings.awaits_transfer;
-        visit.details.pay.repayment = found.repayment.filter(|it| *it != Repayment::Asked).map(Repayment::as_str);
+        visit.details.pay.repayment =
+            found.repayment.filter(|it| !matches!(it, Repayment::Asked | Repayment::Disputed)).map(Repayment::as_str);
         return None;
     }
     visit.details.pay.awaited = match (stage(found), &found.transfer) {

@@ -29,6 +29,7 @@ mod openapi;
 mod operators;
 mod organisers;
 mod pages;
+mod paying;
 mod prepared;
 mod presence;
 mod providers;

@@ -284,6 +284,20 @@ async fn what_a_cluster_of_two_versions_owes_goes_back_once_it_is_upgraded() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_buyer_whose_charge_takes_longer_than_a_request_reads_not_to_pay_again() {
+    let bank = Arc::new(Bank::default());
+    let Till { world, showtime, .. } = Till::of(World::newest(), &bank).await;
+    let (world, path) = (world.found_at(support::browser::ORIGIN), format!("/showtimes/{showtime}"));
+    let mut ann = support::browser::Browser::new(&world);
+    ann.open(&path).await;
+    ann.submit(&format!("{path}/hold"), &[("seats", "Stalls-A-1")]).await;
+    let order = format!("/holds/{}/order", ann.open(&format!("{path}?pay=1")).await.hold());
+    bank.seconds.store(25, Ordering::SeqCst);
+    let page = ann.submit(&order, &[("name", "Ann"), ("email", "ann@example.org"), ("card", "visa")]).await;
+    assert!(page.status == 503 && page.says("Please don’t pay again"), "{}", page.html);
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_charge_that_takes_longer_than_a_request_is_told_as_unknown_and_recorded() {
     for is_newest in [false, true] {
         let bank = Arc::new(Bank::default());

@@ -209,10 +209,31 @@ async fn a_refund_in_the_providers_own_pages_is_not_sent_a_second_time() {
         shop.hear(&fake).await;
         assert_eq!(shop.story(&order).await, "payment done 5000, outsideRefund done 2000");
         shop.refund(&order, json!({})).await;
-        shop.until_story(&order, "payment done 5000, outsideRefund done 2000, refund done 3000").await;
+        shop.until(&order, "state", "refunded").await;
+        assert_eq!(
+            shop.story(&order).await,
+            "payment done 5000, outsideRefund done 2000, refund done 3000, refund done 2000"
+        );
         shop.run(MINUTE, 5 * SECOND).await;
         assert_eq!((fake.kept(), fake.refund_count()), (0, 2));
-        assert_eq!(shop.see(&order).await["refundDue"], eur(2_000), "the order does not count it");
+        let sums = &shop.read("/ledger").await["sums"][0];
+        assert_eq!([&sums["refunded"], &sums["withdrawn"], &sums["net"]], [&eur(5_000), &eur(0), &eur(0)]);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_refund_waits_for_the_end_of_a_dispute() {
+    for (is_won, refunds) in [(false, 0), (true, 1)] {
+        let (shop, fake, order) = sold(Service::Stripe).await;
+        fake.dispute(&fake.last_payment());
+        shop.hear(&fake).await;
+        shop.refund(&order, json!({})).await;
+        shop.run(MINUTE, 5 * SECOND).await;
+        assert_eq!(shop.story(&order).await, "payment done 5000, dispute pending 5000");
+        fake.end_dispute(&fake.last_payment(), is_won);
+        shop.hear(&fake).await;
+        shop.until(&order, "state", "refunded").await;
+        assert_eq!((fake.kept(), fake.refund_count()), (0, refunds));
         assert_eq!(shop.read("/ledger").await["sums"][0]["net"], eur(0));
     }
 }

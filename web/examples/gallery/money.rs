@@ -9,7 +9,7 @@ use vestibule_web::views::{
 };
 
 const REFERENCE: &str = "RF18 5390 0754 7034";
-const OWES: [&str; 5] = ["by_hand", "failed", "pending", "asked", "part"];
+const OWES: [&str; 6] = ["by_hand", "failed", "pending", "asked", "part", "disputed"];
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     of_buyers(samples);
@@ -43,7 +43,8 @@ fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&
 
 fn of_buyers(samples: &mut Vec<Sample>) {
     let ways = Ways { has_page: true, is_test: false, transfer_by: Some(moment(OPENING + 7 * DAY)) };
-    for (what, ways) in [("ways", ways.clone()), ("test", Ways { is_test: true, ..ways }), ("no-way", Ways::default())] {
+    for (what, ways) in [("ways", ways.clone()), ("test", Ways { is_test: true, ..ways }), ("no-way", Ways::default())]
+    {
         let sample = like(samples, "checkout", what);
         sample.details.pay.ways = Some(ways);
         if let View::Checkout(checkout) = &mut sample.view {
@@ -117,6 +118,7 @@ fn rows() -> Vec<MoneyRow> {
         ("bounce", "failed", "card", 72, ""),
         ("dispute", "open", "sandbox", -190, ""),
         ("disputeWon", "done", "stripe", 190, "dp_1QxT7bLkdIwHu7ix"),
+        ("offset", "done", "offset", 20, ""),
         ("outsideRefund", "done", "stripe", -20, "re_3QxT7bLkdIwHu7ix"),
     ];
     let row = |(kind, state, way, amount, reference): (_, _, &str, _, &str)| {
@@ -169,7 +171,7 @@ fn of_the_books(samples: &mut Vec<Sample>) {
     }
 
     let values = [("booked", "1"), ("arrived", "90.00"), ("returned", "72.00")];
-    for (state, done) in OWES.into_iter().zip(["transfer", "own", "cancel", "outdated", "busy"]) {
+    for (state, done) in OWES.into_iter().zip(["transfer", "own", "cancel", "outdated", "busy", "busy"]) {
         let wrong: &[_] = if state == "asked" { &[("arrived", "amount"), ("returned", "more")] } else { &[] };
         let transfer =
             ["asked", "part"].contains(&state).then(|| (REFERENCE.to_owned(), euros(90), moment(OPENING + 7 * DAY)));

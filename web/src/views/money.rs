@@ -153,7 +153,7 @@ pub struct OwingRow {
     pub email: String,
     /// How much.
     pub amount: Money,
-    /// `by_hand`, `failed`, `pending`, `asked` or `part`.
+    /// `by_hand`, `failed`, `pending`, `asked`, `disputed` or `part`.
     pub state: &'static str,
 }
 
