@@ -69,7 +69,8 @@ pub struct StatementLineBody {
     pub amount: MoneyBody,
     pub payer: String,
     pub text: String,
-    /// `paid`, `overpaid`, `part`, `toReturn` (the order was paid or has ended), `bookedBefore` or `unknown` (not booked).
+    /// `paid`, `overpaid`, `part`, `toReturn` (the order was paid or has ended), or `bookedBefore`. Not booked are
+    /// `unknown`, and `doubtful`: its order has a transfer that may be the same money.
     pub result: &'static str,
     pub order_id: Option<String>,
 }

@@ -136,7 +136,8 @@ pub struct StatementLine {
     pub payer: String,
     /// What they wrote.
     pub text: String,
-    /// `paid`, `overpaid`, `part`, `toReturn` (the order was paid or has ended), `bookedBefore` or `unknown` (not booked).
+    /// `paid`, `overpaid`, `part`, `toReturn` (the order was paid or has ended), or `bookedBefore`. Not booked are
+    /// `unknown`, and `doubtful`: its order has a transfer that may be the same money.
     pub result: String,
     /// The order that it is for.
     pub order_id: Option<OrderId>,

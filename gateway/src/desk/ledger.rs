@@ -159,9 +159,13 @@ impl Ledger {
             let cells = std::iter::once(Cell::Day(local.date())).chain(texts.map(Cell::Text));
             cells.chain(sums.money(line.amount.currency).map(Cell::Money)).chain(ids.map(Cell::Text)).collect()
         });
-        let heads = "report-days-one money-time money-way money-what money-paid money-refunded money-withdrawn report-net \
+        let heads = "report-days-one money-time money-way money-what money-paid money-refunded money-withdrawn money-net \
                      plan-currency order money-show money-reference money-id";
-        Table { rows: rows.collect(), heads: heads.split_whitespace().map(|id| word(id, language)).collect(), language }
+        let head = |id| match word(id, language) {
+            time if id == "money-time" => format!("{time} ({})", self.zone),
+            word => word,
+        };
+        Table { rows: rows.collect(), heads: heads.split_whitespace().map(head).collect(), language }
     }
 }
 

@@ -11,13 +11,17 @@ use std::time::Duration;
 use vestibule_cluster::CallError;
 use vestibule_engine::TransactionState::{Done, Ended, Failed, Open, Pending};
 use vestibule_engine::{
-    BY_TRANSFER, DueRefund, Money, MoneyView, NoteTransaction, NoteWithdrawal, OpenRefund, OrganisationId, PaymentId,
-    PaymentOutcome, PaymentView, RecordOwnRefund, RecordRefund, RequestId, ShardCommand, Transaction, TransactionKind,
+    BY_TRANSFER, DueRefund, Millis, Money, MoneyView, NoteTransaction, NoteWithdrawal, OpenRefund, OrganisationId,
+    PaymentId, PaymentOutcome, PaymentView, RecordOwnRefund, RecordRefund, RequestId, ShardCommand, Transaction,
+    TransactionKind,
 };
 use vestibule_payments::{Account, Cause, ProviderError, Repay, Return, ReturnState};
 
 /// The way of a refund that moves no money, since a dispute or a refund in the provider's own pages has moved it before.
 pub(crate) const OFFSET: &str = "offset";
+
+/// After how long staff are told that a provider does not take a refund.
+const UNANSWERED_AFTER: Millis = Millis(10 * 60 * 1_000);
 
 /// How the next refund of an order goes.
 pub(super) enum Route {
@@ -36,6 +40,8 @@ pub(super) enum Route {
 pub(crate) enum Repayment {
     /// A provider is being asked.
     Asked,
+    /// It has been asked for a while, and does not answer or turns the gateway away.
+    Unanswered,
     /// The provider has accepted it, and the money is on its way.
     Pending,
     /// The last try has failed. There will be another.
@@ -51,6 +57,7 @@ impl Repayment {
     pub(crate) const fn as_str(self) -> &'static str {
         match self {
             Self::Asked => "asked",
+            Self::Unanswered => "unanswered",
             Self::Pending => "pending",
             Self::Failed => "failed",
             Self::Disputed => "disputed",
@@ -66,8 +73,8 @@ fn payments<'a>(view: &'a MoneyView, due: &'a DueRefund) -> impl Iterator<Item =
     view.order.payments.iter().rev().filter(is_paid)
 }
 
-/// The last payment of which something is left, and how much. A surplus is the last money that came.
-fn source(view: &MoneyView, due: &DueRefund) -> Option<(PaymentId, i64)> {
+/// The payments of which something is left, and how much, the last one first. A surplus is the last money that came.
+fn sources(view: &MoneyView, due: &DueRefund) -> Vec<(PaymentId, i64)> {
     let (all, known) = (payments(view, due), |id| view.dealings.get(id));
     let gone = |id| {
         let from_it =
@@ -87,7 +94,8 @@ fn source(view: &MoneyView, due: &DueRefund) -> Option<(PaymentId, i64)> {
             (*left, loose) = (*left - taken, loose - taken);
         }
     }
-    left.into_iter().find(|(_, left)| *left > 0)
+    left.retain(|(_, left)| *left > 0);
+    left
 }
 
 /// How a refund goes when nothing is left of the payments. Paying what was taken back already would pay it twice.
@@ -119,8 +127,15 @@ impl Desk {
             // A provider that charges tokens chooses among its payments itself.
             return through(paid.next().flatten(), None, due.amount);
         }
-        match source(view, due) {
-            Some((id, left)) => {
+        let sources = sources(view, due);
+        let is_transfer = |(id, _): &&(PaymentId, i64)| view.dealings.get(*id).is_some_and(|it| it.way == BY_TRANSFER);
+        let transferred: i64 = sources.iter().take_while(is_transfer).map(|(_, left)| left).sum();
+        // The house pays all at once, also what has become due since this refund was planned.
+        let owed =
+            Some(view.order.refund_due).filter(|owed| owed.currency == due.amount.currency).unwrap_or(due.amount);
+        match sources.first() {
+            Some(_) if transferred > 0 => Route::ByHand(Money { amount: transferred.min(owed.amount), ..owed }),
+            Some(&(id, left)) => {
                 through(view.dealings.get(id), Some(id), Money { amount: due.amount.amount.min(left), ..due.amount })
             }
             None => without_source(view, due),
@@ -130,8 +145,11 @@ impl Desk {
     /// How the next refund of an order stands, if it owes money.
     pub(crate) fn repayment_of(&self, house: OrganisationId, view: &MoneyView) -> Option<Repayment> {
         let due = view.refund.as_ref()?;
-        Some(match (view.dealings.get(due.refund).map(|it| it.state), self.route(house, view, due)) {
+        let known = view.dealings.get(due.refund);
+        let is_old = known.is_some_and(|it| self.clock.now() >= it.begun_at + UNANSWERED_AFTER);
+        Some(match (known.map(|it| it.state), self.route(house, view, due)) {
             (Some(Pending), _) => Repayment::Pending,
+            (Some(Open), _) if is_old => Repayment::Unanswered,
             (Some(Open), _) if due.failures == 0 => Repayment::Asked,
             (_, Route::ByHand(amount)) => Repayment::ByHand(amount),
             (_, Route::Disputed) => Repayment::Disputed,

@@ -10,15 +10,18 @@ use crate::tokens::Caller;
 use bytes::Bytes;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use jiff::tz::TimeZone;
+use std::collections::BTreeSet;
 use vestibule_api::hex::hex;
 use vestibule_engine::{
-    Currency, GroupId, MEMO_LEN_MAX, OrderId, OrderState, OrganisationId, Outcome, REFERENCES_MAX, RecordTransfer,
-    RequestId, ShardCommand, Timestamp,
+    BY_TRANSFER, Currency, Dealings, GroupId, MEMO_LEN_MAX, Millis, Money, OrderId, OrderState, OrderView,
+    OrganisationId, Outcome, REFERENCES_MAX, RecordTransfer, RequestId, ShardCommand, Timestamp, TransactionKind,
 };
 use vestibule_payments::bank::statement::{self, Credit};
 
 /// How many lines are booked at once.
 const AT_ONCE: usize = 16;
+/// By how much the day of one transfer may differ between two exports: one has the booking, one the value date.
+const DAYS_APART: Millis = Millis(5 * 24 * 60 * 60 * 1_000);
 const LINE_PREFIX: &str = "line_";
 
 /// What has become of a line.
@@ -26,6 +29,8 @@ const LINE_PREFIX: &str = "line_";
 pub(crate) enum Booking {
     /// It names no order of the house, or several.
     Unknown,
+    /// Its order has a transfer that may be the same money, so it is left to staff.
+    Doubtful,
     /// The order still waits for the rest.
     Part,
     /// It has bought nothing: the order was paid or has ended. The money has to go back.
@@ -38,9 +43,21 @@ pub(crate) enum Booking {
 }
 
 impl Booking {
+    /// What a transfer has done to an order, from its state before.
+    pub(crate) fn of(amount: Money, before: OrderState, order: &OrderView) -> Self {
+        match order.state {
+            OrderState::Completed if before == OrderState::Completed => Self::Returned,
+            OrderState::Completed if order.refund_due.amount > 0 => Self::Overpaid,
+            OrderState::Completed => Self::Paid,
+            OrderState::PendingPayment if amount.currency == order.total.currency => Self::Part,
+            _ => Self::Returned,
+        }
+    }
+
     pub(crate) const fn as_str(self) -> &'static str {
         match self {
             Self::Unknown => "unknown",
+            Self::Doubtful => "doubtful",
             Self::Part => "part",
             Self::Returned => "toReturn",
             Self::Overpaid => "overpaid",
@@ -63,6 +80,19 @@ pub(crate) struct Loaded {
     pub(crate) others: usize,
 }
 
+/// Whether a line may be money that was booked before in another shape. `file` has the ids of all lines that came with it.
+fn is_doubtful(dealings: &Dealings, amount: Money, at: Timestamp, file: &BTreeSet<String>) -> bool {
+    let transfers =
+        dealings.transactions.iter().filter(|it| it.kind == TransactionKind::Payment && it.way == BY_TRANSFER);
+    let (by_hand, by_line): (Vec<_>, Vec<_>) = transfers.partition(|it| it.reference.is_empty());
+    // The engine takes a line for a transfer that was confirmed with its very amount.
+    if !by_hand.is_empty() {
+        return by_hand.iter().all(|it| it.amount != amount);
+    }
+    let is_near = |then: Timestamp| then.0.abs_diff(at.0) <= DAYS_APART.0;
+    by_line.iter().any(|it| it.amount == amount && !file.contains(&it.reference) && it.moved_at.is_some_and(is_near))
+}
+
 impl Desk {
     /// Books every line that names an order of the caller's house. `usual` is the currency of a table that names none.
     pub(crate) async fn load_statement(&self, caller: Caller, file: Bytes, usual: Currency) -> Result<Loaded, Fault> {
@@ -73,36 +103,46 @@ impl Desk {
         };
         let ids: Vec<String> = read.credits.iter().map(id_of).collect();
         let (before, zone) = (self.booked_lines(&ids).await?, zones::named(self.zone_of(house).await?.as_deref()));
+        let file: BTreeSet<String> = ids.iter().cloned().collect();
         let lines = read.credits.into_iter().zip(ids).zip(before).map(|((credit, id), order)| {
             let booking = if order.is_some() { Booking::Before } else { Booking::Unknown };
             StatementLine { id, credit, booking, order }
         });
-        let lines: Vec<StatementLine> = lines.collect();
-        let lines =
-            stream::iter(lines).map(|line| self.book_line(house, &zone, line)).buffered(AT_ONCE).try_collect().await?;
+        let mut lines: Vec<StatementLine> = lines.collect();
+        // A line is no longer doubtful once another has turned out to be the transfer that was confirmed.
+        for turn in [Booking::Unknown, Booking::Doubtful] {
+            let booked = stream::iter(lines).map(|line| self.book_line(house, (&zone, &file), turn, line));
+            lines = booked.buffered(AT_ONCE).try_collect().await?;
+        }
         tracing::info!(%house, by = %caller.user, "a bank statement was loaded");
         Ok(Loaded { lines, others: read.others })
     }
 
+    /// Books a line if it stands as `turn` says.
     async fn book_line(
         &self,
         house: OrganisationId,
-        zone: &TimeZone,
+        (zone, file): (&TimeZone, &BTreeSet<String>),
+        turn: Booking,
         line: StatementLine,
     ) -> Result<StatementLine, Fault> {
-        let (credit, Booking::Unknown, &[order]) = (&line.credit, line.booking, &line.credit.orders[..]) else {
+        let (credit, true, &[order]) = (&line.credit, line.booking == turn, &line.credit.orders[..]) else {
             return Ok(line);
         };
         let before = match self.money_of(order).await {
-            Ok(view) if self.house_of(&view).await? == house => view.order.state,
+            Ok(view) if self.house_of(&view).await? == house => view,
             Err(fault) if fault.is_accident() => return Err(fault),
             _ => return Ok(line),
         };
+        let at = zones::instant(credit.day.at(12, 0, 0, 0), zone).unwrap_or(Timestamp(u64::MAX));
+        if is_doubtful(&before.dealings, credit.amount, at.min(self.clock.now()), file) {
+            return Ok(StatementLine { booking: Booking::Doubtful, order: Some(order), ..line });
+        }
         let record = RecordTransfer {
             order,
             payment: payment_id(order, &line.id),
             amount: credit.amount,
-            at: zones::instant(credit.day.at(12, 0, 0, 0), zone).unwrap_or(Timestamp(u64::MAX)),
+            at,
             line: line.id.clone(),
             memo: credit.payer.chars().take(MEMO_LEN_MAX).collect(),
         };
@@ -110,13 +150,7 @@ impl Desk {
             self.cluster.shard(order.group(), RequestId(self.ids.draw()), ShardCommand::RecordTransfer(record));
         let booking = match applied.await?.result {
             Ok(Outcome::PaymentKnown { .. }) => Booking::Before,
-            Ok(Outcome::Ordered { order }) => match order.state {
-                OrderState::Completed if before == OrderState::Completed => Booking::Returned,
-                OrderState::Completed if order.refund_due.amount > 0 => Booking::Overpaid,
-                OrderState::Completed => Booking::Paid,
-                OrderState::PendingPayment if credit.amount.currency == order.total.currency => Booking::Part,
-                _ => Booking::Returned,
-            },
+            Ok(Outcome::Ordered { order }) => Booking::of(credit.amount, before.order.state, &order),
             Ok(other) => return Err(unexpected(&other)),
             // Such as an amount that no order can have. One line does not stop the others.
             Err(_) => return Ok(line),

@@ -43,8 +43,10 @@ pub(super) async fn tell(
     if order.state != OrderState::PendingPayment {
         visit.details.pay.unbought = unbought(visit, found).await;
         visit.details.pay.may_arrive = found.view.payment.is_some() || dealings.awaits_transfer;
-        visit.details.pay.repayment =
-            found.repayment.filter(|it| !matches!(it, Repayment::Asked | Repayment::Disputed)).map(Repayment::as_str);
+        visit.details.pay.repayment = found
+            .repayment
+            .filter(|it| !matches!(it, Repayment::Asked | Repayment::Unanswered | Repayment::Disputed))
+            .map(Repayment::as_str);
         return None;
     }
     visit.details.pay.awaited = match (stage(found), &found.transfer) {
@@ -55,8 +57,13 @@ pub(super) async fn tell(
         _ => None,
     };
     let last = dealings.transactions.iter().rfind(|it| it.kind == TransactionKind::Payment)?;
-    let is_left = matches!(last.state, TransactionState::Open | TransactionState::Ended) && !last.reference.is_empty();
-    (is_left && visit.details.pay.awaited.is_none()).then_some(Notice::PaymentUnfinished)
+    let is_left = match last.state {
+        TransactionState::Open => !last.reference.is_empty(),
+        // Unless it was ended because the buyer chose a transfer.
+        TransactionState::Ended => !last.reference.is_empty() && found.transfer.is_none(),
+        _ => false,
+    };
+    is_left.then_some(Notice::PaymentUnfinished)
 }
 
 /// Why the money of an order has bought no tickets, if that is why it goes back.

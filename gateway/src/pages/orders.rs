@@ -38,6 +38,8 @@ pub(super) enum Opened {
     ByOwner,
     /// As its buyer, on the way to the provider's page.
     ToLeave,
+    /// As its buyer, whose payment could not begin for this reason.
+    Unsent(Notice),
     ByLink {
         code: String,
         passes: Vec<passes::Pass>,
@@ -56,7 +58,12 @@ pub(super) async fn show_order(Id(id): Id<OrderId>, mut visit: Visit, query: Que
     }
     let ticket = &mut visit.details.ticket;
     (ticket.gift, ticket.renewed) = (query.text("gift").is_some(), query.text("renewed").is_some());
-    let opened = if query.text("go").is_some() { Opened::ToLeave } else { Opened::ByOwner };
+    let opened = match (query.text("go"), query.text("provider")) {
+        (Some(_), _) => Opened::ToLeave,
+        (_, Some("down")) => Opened::Unsent(Notice::ProviderDown),
+        (_, Some("refuses")) => Opened::Unsent(Notice::ProviderRefuses),
+        _ => Opened::ByOwner,
+    };
     order_page(visit, &here, opened, None).await
 }
 
@@ -112,6 +119,9 @@ pub(super) async fn order_page(
         let zone = bill.as_deref().and_then(|bill| bill.zone(showtime.info.venue));
         unfinished = order_money::tell(&mut visit, found, zone, is_leaving).await;
     }
+    if let (Opened::Unsent(why), State::PendingPayment) = (&opened, order.state) {
+        unfinished = Some(why.clone());
+    }
     // The buyers of a show that is called off had tickets, and get no seats for late money.
     if is_off {
         (visit.details.pay.unbought, visit.details.pay.may_arrive) = (None, false);
@@ -146,7 +156,6 @@ pub(super) async fn order_page(
         _ if is_awaited || is_leaving => None,
         (Some((_, problem)), OrderState::ToPay { pay, .. }) => notice_beside(pay, problem),
         (Some((_, problem)), _) => notice_of(problem),
-        (None, _) if visit.has_message() => None,
         (None, _) => unfinished.or(was_declined.then_some(Notice::CardDeclined)),
     };
     let mut lines = items(&order.places, Some(order.hold), showtime);

@@ -158,17 +158,17 @@ async fn in_time<T>(visit: &Visit, late: Fault, work: impl Future<Output = Resul
 async fn send_away(visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {
     let (desk, caller) = (visit.desk.clone(), visit.known()?);
     let sent = in_time(&visit, Fault::ProviderUnavailable, patiently(|| desk.pay_away(caller, id, key))).await;
-    // The next try needs the key of a new page.
-    let (query, message) = match sent {
-        Ok(Sent { stage: Stage::Away(_), .. }) => ("?go=1", None),
-        Ok(_) => ("", None),
+    // The next try needs the key of a new page. The reason is in its address, since the script that pays loads it twice.
+    let query = match sent {
+        Ok(Sent { stage: Stage::Away(_), .. }) => "?go=1",
+        Ok(_) => "",
         Err(problem) => match problem.code() {
-            Code::ProviderUnavailable => ("", Some(Confirmation::ProviderDown)),
-            Code::PaymentRefused => ("", Some(Confirmation::ProviderRefuses)),
+            Code::ProviderUnavailable => "?provider=down",
+            Code::PaymentRefused => "?provider=refuses",
             _ => return order_again(visit, id, problem, form).await,
         },
     };
-    visit.go_on(&format!("{}{query}", order_path(id)), None, message)
+    visit.go_on(&format!("{}{query}", order_path(id)), None, None)
 }
 
 async fn charge_card(mut visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {

@@ -81,14 +81,9 @@ pub(super) enum Confirmation {
     Extended,
     Canceled,
     Staying,
-    /// The order was made, but its payment could not begin.
-    ProviderDown,
-    ProviderRefuses,
 }
 
-const CONFIRMATIONS: [(&str, Confirmation); 7] = [
-    ("down", Confirmation::ProviderDown),
-    ("refused", Confirmation::ProviderRefuses),
+const CONFIRMATIONS: [(&str, Confirmation); 5] = [
     ("staying", Confirmation::Staying),
     ("left", Confirmation::Left),
     ("released", Confirmation::Released),
@@ -104,8 +99,6 @@ impl From<Confirmation> for Notice {
             Confirmation::Extended => Self::Extended,
             Confirmation::Canceled => Self::Canceled,
             Confirmation::Staying => Self::Staying,
-            Confirmation::ProviderDown => Self::ProviderDown,
-            Confirmation::ProviderRefuses => Self::ProviderRefuses,
         }
     }
 }
@@ -206,11 +199,6 @@ impl Visit {
             self.queues.splice(..0, is_in.then_some(showtime));
             self.have_queues_changed = true;
         }
-    }
-
-    /// Whether the last form has left a message for this page.
-    pub(super) fn has_message(&self) -> bool {
-        self.confirmation.is_some()
     }
 
     /// The payment of this order whose outcome was not known.

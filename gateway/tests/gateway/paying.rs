@@ -1,8 +1,10 @@
 //! Money in a browser without scripts: what buyers read in each bad moment, and what staff book.
 
-use crate::support::World;
 use crate::support::browser::{Browser, Page, signed_in};
-use crate::support::shop::{HOUSE, MINUTE, SECOND, SERVICES, SITE, Shop, TIME_TO_PAY};
+use crate::support::shop::{HOUSE, MINUTE, Order, SECOND, SERVICES, SITE, Shop, TIME_TO_PAY, text};
+use crate::support::{World, eur};
+use http::StatusCode;
+use serde_json::json;
 use vestibule_fakes::{Fake, RefundFate, Service, Trouble};
 
 /// A buyer who has ordered a seat in the stalls and chosen this way, and the id of the order.
@@ -82,6 +84,8 @@ async fn a_provider_that_is_down_or_slow_costs_no_seats() {
         fake.trouble(trouble, u32::MAX);
         let (mut ann, order) = ordered(&shop, "A-1", "page").await;
         reads(ann.page.expect(200, "to_pay"), "can’t reach our payment provider");
+        // The script that pays loads the page twice.
+        reads(reload(&mut ann).await, "can’t reach our payment provider");
         fake.recover();
         reads(ann.submit(&format!("/orders/{order}/pay"), &[("card", "page")]).await, "On to the payment");
     }
@@ -210,11 +214,54 @@ async fn a_line_without_a_reference_is_booked_by_its_order_number() {
     staff.page = upload(&shop, "statement", file).await;
     reads(&staff.page, "Ann &lt;b&gt;Byrne");
     assert_eq!(staff.submit("/organiser/money/lines", &[("order-0", "1-9999")]).await.status, 422);
-    reads(staff.submit("/organiser/money/lines", &[("order-0", &order)]).await, ">Booked<");
+    reads(staff.submit("/organiser/money/lines", &[("order-0", &order)]).await, "Nothing is booked yet");
+    reads(reload(&mut ann).await, "Please transfer €50");
+    reads(staff.submit("/organiser/money/lines", &[("order-0", &order)]).await, "on good\">Paid<");
     reload(&mut ann).await.expect(200, "paid");
     reads(&upload(&shop, "statement", file).await, "Booked earlier");
     let refused = upload(&shop, "statement", "Date;Name;Reference\n20.11.2026;Ann;none\n").await;
     assert!(refused.status == 422 && refused.says("Nothing was booked"), "{}", refused.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn money_that_may_be_booked_already_is_left_to_staff() {
+    let (shop, _) = with_transfers().await;
+    let (by_hand, by_file) = (shop.order("A-1").await, shop.order("A-2").await);
+    let load = async |order: &Order, lines: &[(&str, &str)]| {
+        let path = format!("/orders/{}/transactions", order.id);
+        let reference = text(&shop.read(&path).await["transfer"]["reference"]);
+        let lines: String = lines.iter().map(|(day, sum)| format!("{day}.11.2026;Ann;{reference};{sum}\n")).collect();
+        let loaded = shop.staff("POST", "/statements", format!("Date;Name;Reference;Amount\n{lines}").into()).await;
+        crate::support::shop::lines(&loaded.expect(StatusCode::OK)["items"], &["/result"])
+    };
+    for order in [&by_hand, &by_file] {
+        shop.choose_transfer(order).await;
+    }
+    shop.book(&by_hand, "transfers", json!({"amount": eur(3_000)})).await.expect(StatusCode::OK);
+    assert_eq!(load(&by_hand, &[("19", "29,50")]).await, ["doubtful"], "less a fee");
+    assert_eq!(load(&by_hand, &[("18", "20,00"), ("19", "30,00")]).await, ["paid", "bookedBefore"]);
+
+    assert_eq!(load(&by_file, &[("19", "25,00")]).await, ["part"]);
+    assert_eq!(load(&by_file, &[("18", "25,00")]).await, ["doubtful"], "by its value date");
+    let all = [("19", "25,00"), ("20", "25,00"), ("20", "7,00"), ("20", "8,00")];
+    assert_eq!(load(&by_file, &all).await[0], "bookedBefore");
+    let (mut staff, path) = (signed_in(&shop.world, HOUSE).await, format!("/organiser/orders/{}", by_file.id));
+    reads(staff.open(&path).await, "Yours to pay back: €15");
+    reads(staff.submit(&format!("{path}/own-refund"), &[("returned", "15")]).await, "The refund is booked");
+    assert_eq!(shop.see(&by_file).await["refundDue"], eur(0));
+}
+
+#[tokio::test(start_paused = true)]
+async fn staff_are_told_of_a_refund_that_the_provider_does_not_take() {
+    let (shop, fake) = Shop::at(Service::Stripe).await;
+    let order = shop.order("A-1").await;
+    shop.buy(&fake, &order).await;
+    fake.trouble(Trouble::Status(401), u32::MAX);
+    shop.refund(&order, json!({})).await;
+    for (wait, words) in [(MINUTE, "Refund being sent"), (10 * MINUTE, "Refund not accepted yet")] {
+        shop.run(wait, 5 * SECOND).await;
+        reads(signed_in(&shop.world, HOUSE).await.open("/organiser/money").await, words);
+    }
 }
 
 #[tokio::test(start_paused = true)]
@@ -230,7 +277,7 @@ async fn a_payout_list_shows_what_the_ledger_lacks() {
 #[tokio::test(start_paused = true)]
 async fn the_organiser_is_told_when_the_queue_is_faster_than_the_provider() {
     let (shop, _) = Shop::at(Service::Stripe).await;
-    let showtime = shop.world.showtime(serde_json::json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
+    let showtime = shop.world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
     let (mut staff, path) = (signed_in(&shop.world, HOUSE).await, format!("/organiser/showtimes/{showtime}"));
     staff.open(&path).await;
     for (rate, is_told) in [("5000", true), ("100", false)] {

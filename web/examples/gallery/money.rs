@@ -5,11 +5,11 @@ use super::{DAY, HOUR, OPENING, Sample, euros, moment};
 use vestibule_web::View;
 use vestibule_web::views::{
     Awaited, Forms, Invoice, LedgerPart, MoneyPage, MoneyRow, Notice, OrderBooks, OrderState, OwingRow, PaidElsewhere,
-    PayoutPage, PayoutRow, SandboxPage, StatementPage, StatementRow, Unreadable, Ways,
+    PayoutPage, PayoutRow, SandboxPage, Standing, StatementPage, StatementRow, Unreadable, Ways,
 };
 
 const REFERENCE: &str = "RF18 5390 0754 7034";
-const OWES: [&str; 6] = ["by_hand", "failed", "pending", "asked", "part", "disputed"];
+const OWES: [&str; 7] = ["by_hand", "failed", "pending", "asked", "part", "disputed", "unanswered"];
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     of_buyers(samples);
@@ -171,7 +171,7 @@ fn of_the_books(samples: &mut Vec<Sample>) {
     }
 
     let values = [("booked", "1"), ("arrived", "90.00"), ("returned", "72.00")];
-    for (state, done) in OWES.into_iter().zip(["transfer", "own", "cancel", "outdated", "busy", "busy"]) {
+    for (state, done) in OWES.into_iter().zip(["transfer", "own", "cancel", "outdated", "busy", "busy", "own"]) {
         let wrong: &[_] = if state == "asked" { &[("arrived", "amount"), ("returned", "more")] } else { &[] };
         let transfer =
             ["asked", "part"].contains(&state).then(|| (REFERENCE.to_owned(), euros(90), moment(OPENING + 7 * DAY)));
@@ -183,13 +183,13 @@ fn of_the_books(samples: &mut Vec<Sample>) {
             forms: forms(&values, wrong, Some(done)),
         });
         if let (View::HouseOrder(order), "part") = (&mut sample.view, state) {
-            (order.standing, order.left) = (vestibule_web::views::Standing::ToPay, None);
+            (order.standing, order.left) = (Standing::ToPay, None);
         }
     }
 }
 
 fn of_files(samples: &mut Vec<Sample>) {
-    let results = ["unknown", "unknown", "part", "toReturn", "overpaid", "paid", "bookedBefore", "assigned"];
+    let results = ["unknown", "unknown", "doubtful", "part", "toReturn", "overpaid", "paid", "bookedBefore"];
     let rows = results.into_iter().enumerate().map(|(at, result)| StatementRow {
         day: moment(OPENING),
         amount: euros(190),
@@ -197,12 +197,18 @@ fn of_files(samples: &mut Vec<Sample>) {
         text: if at < 2 { "Tickets for Saturday" } else { REFERENCE }.to_owned(),
         result,
         order: (at >= 2).then(order),
-        carried: if at < 2 { "line" } else { "" }.to_owned(),
+        carried: if at < 3 { "line" } else { "" }.to_owned(),
         refused: (at == 1).then(|| "1-9999".to_owned()),
+        buyer: None,
     });
     let counts = vec![("unknown", 2), ("part", 1), ("paid", 340)];
     let loaded = StatementPage { counts, rows: rows.collect(), more: 40, others: 7 };
-    for (name, view) in [("statement", loaded), ("statement-empty", StatementPage::default())] {
+    let buyer = Some(("Ann Byrne".to_owned(), euros(190), Standing::ToPay));
+    let rows = vec![StatementRow { result: "check", buyer, ..loaded.rows[2].clone() }];
+    let asked = StatementPage { counts: vec![("check", 1)], rows, ..StatementPage::default() };
+    for (name, view) in
+        [("statement", loaded), ("statement-asked", asked), ("statement-empty", StatementPage::default())]
+    {
         page(samples, "house-report", name, "/organiser/money", View::Statement(view));
     }
     let rows = ["differs", "unknown", "missing", "same", "account"].map(|result| PayoutRow {

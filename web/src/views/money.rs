@@ -1,6 +1,6 @@
 //! Money on its way, for buyers and for the house.
 
-use super::{Forms, Moment, Money};
+use super::{Forms, Moment, Money, Standing};
 use serde::Serialize;
 
 /// How a buyer can pay, besides the test cards.
@@ -153,7 +153,7 @@ pub struct OwingRow {
     pub email: String,
     /// How much.
     pub amount: Money,
-    /// `by_hand`, `failed`, `pending`, `asked`, `disputed` or `part`.
+    /// `by_hand`, `failed`, `pending`, `asked`, `unanswered`, `disputed` or `part`.
     pub state: &'static str,
 }
 
@@ -198,10 +198,12 @@ pub struct StatementRow {
     pub result: &'static str,
     /// The id and the number of its order.
     pub order: Option<(String, String)>,
-    /// Without one: the line, encoded by the gateway. The form sends it back unchanged.
+    /// If it is not booked: the line, encoded by the gateway. The form sends it back unchanged.
     pub carried: String,
     /// A number that was typed for it and refused.
     pub refused: Option<String>,
+    /// Before it is booked for a number that was typed: whose order that is, its price, and how it stands.
+    pub buyer: Option<(String, Money, Standing)>,
 }
 
 /// A provider's payout list beside the ledger.

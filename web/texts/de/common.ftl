@@ -93,7 +93,7 @@ say-left-30 = Noch 30 Sekunden
 
 ## Wie ein Formular ausging
 
-notice-canceled = Die Bestellung ist storniert. Es wurde nichts abgebucht.
+notice-canceled = Die Bestellung ist storniert.
 notice-not_open = Das geht gerade nicht: Der Verkauf ist nicht geöffnet.
 notice-not_open-next = Es hat sich nichts geändert.
 notice-order_over = Diese Bestellung lässt sich nicht mehr ändern.

@@ -1,7 +1,7 @@
 ## Zahlungsarten
 
 way-page = Jetzt online bezahlen
-way-page-hint = Mit Karte oder auf anderem Weg, auf der Seite unseres Zahlungsdienstes.
+way-page-hint = Auf der Seite unseres Zahlungsdienstes.
 way-transfer = Überweisung
 way-transfer-hint = Wir reservieren Ihre Plätze bis { $when }. Ihre Karten erhalten Sie, sobald das Geld da ist.
 way-test = Online-Zahlung und Testkarten sind nur ein Test: Es wird nichts abgebucht.
@@ -32,7 +32,7 @@ order-unbought-late = Zur Bestellung { $number } gibt es keine Karten: Der volle
 order-unbought-canceled = Zur Bestellung { $number } gibt es keine Karten: Sie wurde storniert.
 order-back-pending = Unser Zahlungsdienst hat die Erstattung angenommen. Sie ist noch unterwegs.
 order-back-failed = Der letzte Versuch ist fehlgeschlagen, wir versuchen es wieder. Falls sich Ihre Kreditkarte oder Ihr Konto geändert hat, sagen Sie bitte der Kasse Bescheid.
-order-back-by_hand = Die Kasse zahlt diesen Betrag von Hand zurück. Das kann ein paar Tage länger dauern.
+order-back-by_hand = Die Kasse überweist diesen Betrag von Hand auf das Konto, von dem Sie gezahlt haben. Das kann ein paar Tage länger dauern.
 notice-payment_unfinished = Sie haben die Zahlung nicht abgeschlossen.
 notice-payment_unfinished-next = Es wurde nichts abgebucht, und Ihre Plätze sind noch reserviert. Sie können fortfahren oder anders bezahlen.
 notice-provider_down = Wir erreichen unseren Zahlungsdienst nicht.
@@ -69,7 +69,7 @@ transfer-code = QR-Code dieser Überweisung
 transfer-code-how = Oder scannen Sie den Code mit Ihrer Banking-App.
 transfer-no-account = Wir können die Bankverbindung gerade nicht anzeigen. Bitte wenden Sie sich an die Kasse.
 transfer-other = Anders bezahlen
-transfer-other-text = Sie erhalten Ihre Karten sofort. Kommt außerdem eine Überweisung an, erhalten Sie diese zurück.
+transfer-other-text = Sie zahlen den ganzen Preis und erhalten Ihre Karten sofort. Was Sie überwiesen haben, erhalten Sie zurück.
 invoice = Proforma-Rechnung
 invoice-from = Von
 invoice-to = An

@@ -93,7 +93,7 @@ say-left-30 = 30 seconds left
 
 ## How a form went
 
-notice-canceled = The order is cancelled. Nothing was charged.
+notice-canceled = The order is cancelled.
 notice-not_open = That is not possible right now because the sale is not open.
 notice-not_open-next = Nothing was changed.
 notice-order_over = This order can no longer be changed.

@@ -1,7 +1,7 @@
 ## Ways to pay
 
 way-page = Pay online now
-way-page-hint = By card or another method, on the page of our payment provider.
+way-page-hint = On the page of our payment provider.
 way-transfer = Bank transfer
 way-transfer-hint = We keep your seats until { $when }. You get your tickets once the money has arrived.
 way-test = Paying online or by test card is only a test: you won’t be charged.
@@ -32,7 +32,7 @@ order-unbought-late = Order { $number } has no tickets: the full amount did not 
 order-unbought-canceled = Order { $number } has no tickets: it was cancelled.
 order-back-pending = Our payment provider has accepted the refund. It is still on its way.
 order-back-failed = Our last attempt to send it failed, so we’ll try again. If your card or account has changed, please tell the box office.
-order-back-by_hand = The box office sends this refund by hand, so it can take a few days longer.
+order-back-by_hand = The box office sends this refund by hand, to the account you paid from. That can take a few days longer.
 notice-payment_unfinished = You haven’t finished paying.
 notice-payment_unfinished-next = You haven’t been charged, and we’re still keeping your seats. You can continue, or pay another way.
 notice-provider_down = We can’t reach our payment provider.
@@ -69,7 +69,7 @@ transfer-code = QR code of this transfer
 transfer-code-how = Or scan this with your banking app.
 transfer-no-account = We can’t show the bank account at the moment. Please contact the box office.
 transfer-other = Pay another way
-transfer-other-text = You get your tickets straight away. If a transfer arrives as well, you get that back.
+transfer-other-text = You pay the whole price, and get your tickets straight away. Whatever you have transferred, you get back.
 invoice = Pro forma invoice
 invoice-from = From
 invoice-to = To

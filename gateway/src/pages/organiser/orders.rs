@@ -183,7 +183,8 @@ async fn row(desk: &Desk, here: &OrderHere) -> FoundOrder {
 pub(super) fn standing(order: &OrderView) -> Standing {
     match order.state {
         OrderState::PendingPayment => Standing::ToPay,
-        OrderState::Completed if order.refund_due.amount + order.refunded.amount > 0 => Standing::PartBack,
+        // What was paid too much and goes back is no refund of the order.
+        OrderState::Completed if crate::desk::left_of(order).amount < order.total.amount => Standing::PartBack,
         OrderState::Completed => Standing::Paid,
         OrderState::Canceled => Standing::Canceled,
         OrderState::Expired => Standing::Expired,

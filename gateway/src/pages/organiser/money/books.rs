@@ -108,7 +108,9 @@ async fn draw(
 
     let mut owing = patiently(|| desk.see_owing(caller)).await?;
     // Those first for which somebody has to do something.
-    owing.sort_by_key(|it| (it.is_part, !matches!(it.repayment, Repayment::ByHand(_) | Repayment::Failed)));
+    owing.sort_by_key(|it| {
+        (it.is_part, !matches!(it.repayment, Repayment::ByHand(_) | Repayment::Failed | Repayment::Unanswered))
+    });
     let owing_more = owing.len().saturating_sub(ROWS_MAX) as u64;
     let owing = owing.into_iter().take(ROWS_MAX).map(|it| {
         let state = if it.is_part { "part" } else { it.repayment.as_str() };

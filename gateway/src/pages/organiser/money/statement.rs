@@ -2,10 +2,12 @@
 
 use super::books::{page, refuse};
 use crate::desk::{Booking, Desk, Moved, order_named};
+use crate::ground::fault::no_such_order;
 use crate::ground::zones;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::order_books::named;
+use crate::pages::organiser::orders::standing;
 use crate::pages::values::{moment, money};
 use crate::pages::visit::{Visit, patiently};
 use crate::tokens::Caller;
@@ -14,7 +16,6 @@ use axum::response::Response;
 use http::StatusCode;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use std::sync::Arc;
 use vestibule_engine::{Currency, Money, OrderId};
 use vestibule_web::View;
 use vestibule_web::views::{StatementPage, StatementRow};
@@ -42,8 +43,12 @@ impl Line {
             text: text.clone(),
             result,
             order: order.map(named),
-            carried: serde_json::to_string(self).ok().filter(|_| order.is_none()).unwrap_or_default(),
+            carried: serde_json::to_string(self)
+                .ok()
+                .filter(|_| ["unknown", "doubtful", "check"].contains(&result))
+                .unwrap_or_default(),
             refused: None,
+            buyer: None,
         }
     }
 }
@@ -78,40 +83,46 @@ pub(crate) async fn load(caller: Caller, visit: Visit, request: Request) -> Resu
 
 /// `POST /organiser/money/lines`: shows the same lines again, with what has become of them.
 pub(crate) async fn assign(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (desk, mut rows) = (visit.desk.clone(), Vec::new());
+    let (desk, mut rows, mut counts) = (visit.desk.clone(), Vec::new(), BTreeMap::new());
     caller.organiser()?;
     for (at, carried) in form.beginning("line-").take(ROWS_MAX) {
         let line: Line =
             serde_json::from_str(carried).map_err(|_| Problem::malformed("this is no line of a statement"))?;
         let typed = form.text(&format!("order-{at}"));
-        rows.push(match book(&desk, caller, &form, &line, typed).await? {
-            Some(order) => line.row("assigned", Some(order)),
-            None => {
+        let row = match book(&desk, caller, &form, &line, (typed, form.text(&format!("sure-{at}")))).await {
+            Err(problem) if problem.status().is_client_error() => {
                 StatementRow { refused: (!typed.is_empty()).then(|| typed.to_owned()), ..line.row("unknown", None) }
             }
-        });
+            row => row?,
+        };
+        *counts.entry(row.result).or_default() += 1;
+        rows.push(row);
     }
-    let count = |result| (result, rows.iter().filter(|row| row.result == result).count() as u64);
-    let counts = ["unknown", "assigned"].map(count).into();
     let is_refused = rows.iter().any(|row| row.refused.is_some());
     let status = if is_refused { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
-    page(caller, visit, status, &View::Statement(StatementPage { counts, rows, ..StatementPage::default() })).await
+    let view = StatementPage { counts: counts.into_iter().collect(), rows, ..StatementPage::default() };
+    page(caller, visit, status, &View::Statement(view)).await
 }
 
-/// Books a line for the order with this number. `None` if there is none, or it is refused.
+/// Books a line for the order with the typed number, if that is the order that the page has `shown` beside it. Otherwise it
+/// only shows it: most mistyped numbers are those of other orders, and a booking cannot be undone.
 async fn book(
-    desk: &Arc<Desk>,
+    desk: &Desk,
     caller: Caller,
     form: &Form,
     line: &Line,
-    typed: &str,
-) -> Result<Option<OrderId>, Problem> {
-    let Line(id, day, amount, payer, _) = line;
-    let Some(order) = order_named(typed) else { return Ok(None) };
-    let (moved, key) = (Moved { amount: *amount, day: day.parse().ok(), note: payer.clone() }, form.key.step(id));
-    match patiently(|| desk.confirm_transfer(caller, order, (moved.clone(), Some(id)), &key)).await {
-        Ok(_) => Ok(Some(order)),
-        Err(problem) if problem.status().is_client_error() => Ok(None),
-        Err(problem) => Err(problem),
+    (typed, shown): (&str, &str),
+) -> Result<StatementRow, Problem> {
+    let (Line(id, day, amount, payer, _), order) = (line, order_named(typed).ok_or_else(no_such_order)?);
+    let (here, _) = patiently(|| desk.see_bought(caller, order)).await?;
+    if shown != order.to_string() {
+        let name = here.name.unwrap_or_else(|| here.order.email.clone());
+        let buyer = Some((name, money(here.order.total), standing(&here.order)));
+        return Ok(StatementRow { buyer, ..line.row("check", Some(order)) });
     }
+    let (moved, key) = (Moved { amount: *amount, day: day.parse().ok(), note: payer.clone() }, form.key.step(id));
+    let after = patiently(|| desk.confirm_transfer(caller, order, (moved.clone(), Some(id)), &key)).await?.value.order;
+    let is_new = (after.captured, &after.foreign) != (here.order.captured, &here.order.foreign);
+    let booking = if is_new { Booking::of(*amount, here.order.state, &after) } else { Booking::Before };
+    Ok(line.row(booking.as_str(), Some(order)))
 }
