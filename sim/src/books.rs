@@ -1,12 +1,19 @@
 //! The books of the payment provider. All gateways share them, and they outlive them.
 
+mod pages;
+mod refunds;
+
+pub(crate) use pages::Choice;
+pub(crate) use refunds::Course;
+
 use crate::names::PROVIDER;
 use crate::trace::Trace;
-use crate::visits::{Charged, Refunded, Visits};
+use crate::visits::{Charged, Visits};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
-use vestibule_engine::{OrderId, PaymentId, PaymentOutcome};
+use vestibule_engine::{OrderId, PaymentId, PaymentOutcome, Timestamp};
+use vestibule_payments::Notice;
 
 /// What the provider has decided, and the notices that it has yet to send. Clones share it.
 #[derive(Clone)]
@@ -19,12 +26,26 @@ pub(crate) struct Books {
 #[derive(Default)]
 struct Inner {
     charges: BTreeMap<PaymentId, Charged>,
-    refunds: BTreeMap<PaymentId, Refunded>,
+    pages: BTreeMap<String, pages::Page>,
+    /// The first answer under each key that asked for a page.
+    page_keys: BTreeMap<(PaymentId, Timestamp), Option<String>>,
+    refunds: Vec<refunds::Refund>,
+    /// Keys of refunds under which an error is stored, and since when.
+    spoiled: BTreeMap<PaymentId, Duration>,
     /// Orders of which a refund has failed.
-    bounced: BTreeSet<OrderId>,
-    /// The notices to send, and when.
+    failed: BTreeSet<OrderId>,
+    /// The charges by token to tell of, and when.
     notices: Vec<(Duration, Charged)>,
+    /// Changes of pages and their refunds that nobody was told of yet.
+    news: Vec<Notice>,
     is_closed: bool,
+    counts: BTreeMap<&'static str, u64>,
+}
+
+impl Inner {
+    fn count(&mut self, what: &'static str) {
+        *self.counts.entry(what).or_default() += 1;
+    }
 }
 
 impl Books {
@@ -37,7 +58,7 @@ impl Books {
         self.inner.lock().expect("no holder of this lock panics")
     }
 
-    /// Decides a charge, and plans its notice. A payment id that is known keeps its first outcome, whatever this charge
+    /// Decides a charge by token, and plans its notice. A payment id that is known keeps its first outcome, whatever this charge
     /// is for. Returns the outcome; `None` once the books are closed.
     pub(crate) fn decide(&self, charged: Charged, notice_after: Duration) -> Option<PaymentOutcome> {
         let mut inner = self.lock();
@@ -64,25 +85,6 @@ impl Books {
         self.lock().charges.values().any(is_of)
     }
 
-    /// Decides a refund. An id that is known keeps its first outcome, and another amount under it is noted in `visits`.
-    /// At most one refund of an order fails.
-    pub(crate) fn refund(&self, refunded: Refunded) -> PaymentOutcome {
-        let mut inner = self.lock();
-        let known = inner.refunds.get(&refunded.refund).copied();
-        let mut asked = known.map_or(refunded, |known| Refunded { outcome: known.outcome, ..refunded });
-        if known.is_none() {
-            if asked.outcome == PaymentOutcome::Failed && !inner.bounced.insert(asked.order) {
-                asked.outcome = PaymentOutcome::Succeeded;
-            }
-            inner.refunds.insert(asked.refund, asked);
-        }
-        drop(inner);
-        if known != Some(asked) {
-            self.visits.note_refund(PROVIDER, asked);
-        }
-        asked.outcome
-    }
-
     /// The outcome of a charge, if it was decided.
     pub(crate) fn outcome_of(&self, payment: PaymentId) -> Option<PaymentOutcome> {
         self.lock().charges.get(&payment).map(|charged| charged.outcome)
@@ -99,10 +101,36 @@ impl Books {
         due.into_iter().map(|(_, charged)| charged).collect()
     }
 
-    /// Closes the books if all notices were sent, and returns whether they are closed. Nothing is decided after that.
+    /// Lets happen what is due, or all that is planned, and takes the notices of what has changed.
+    pub(crate) fn take_news(&self, all: bool) -> Vec<Notice> {
+        let (mut inner, until) = (self.lock(), if all { Duration::MAX } else { self.trace.now() });
+        self.hear_banks(&mut inner, until);
+        self.move_refunds(&mut inner, until);
+        std::mem::take(&mut inner.news)
+    }
+
+    /// Closes the books if nothing is left to happen or to tell, and returns whether they are closed. No money is taken
+    /// after that.
     pub(crate) fn close(&self) -> bool {
         let mut inner = self.lock();
-        inner.is_closed = inner.notices.is_empty();
+        inner.is_closed = inner.notices.is_empty()
+            && inner.news.is_empty()
+            && !inner.pages.values().any(pages::Page::waits_for_bank)
+            && !inner.refunds.iter().any(refunds::Refund::will_change);
         inner.is_closed
+    }
+
+    pub(crate) fn is_closed(&self) -> bool {
+        self.lock().is_closed
+    }
+
+    /// Counts a rare case.
+    pub(crate) fn count(&self, what: &'static str) {
+        self.lock().count(what);
+    }
+
+    /// How many there were of each.
+    pub(crate) fn counts(&self) -> BTreeMap<&'static str, u64> {
+        self.lock().counts.clone()
     }
 }

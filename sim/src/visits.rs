@@ -7,9 +7,12 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 use vestibule_client::{OrderState, PaymentStatus, SeatState, TicketState};
 use vestibule_engine::{
-    DrawBundle, Entrants, HoldId, Inclusion, Money, OrderId, PaymentId, PaymentOutcome, SeatId, ShowtimeId, TicketId,
-    Timestamp, UserId,
+    Currency, DrawBundle, Entrants, HoldId, Inclusion, Money, OrderId, PaymentId, PaymentOutcome, SeatId, ShowtimeId,
+    TicketId, Timestamp, UserId,
 };
+
+/// Stands for the card in [`Deed::Pay`] when the buyer pays on the provider's page.
+pub const ON_PAGE: &str = "on the page";
 
 /// What was asked of a gateway.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -38,7 +41,7 @@ pub enum Deed {
     Release(HoldId),
     /// To order what is held.
     Order(HoldId),
-    /// To pay an order with a card.
+    /// To pay an order with a card, or [`ON_PAGE`].
     Pay(OrderId, String),
     /// To cancel an order.
     Cancel(OrderId),
@@ -52,6 +55,15 @@ pub enum Deed {
     Refund(OrderId),
     /// Something else that only organisers may.
     Organise(ShowtimeId, String),
+    /// The ledger of the house.
+    SeeLedger,
+    /// To take a notice of the payment provider.
+    Notify {
+        /// What it is about.
+        reference: String,
+        /// Whether its signature is wrong.
+        is_forged: bool,
+    },
     /// Whether a gateway can serve.
     SeeHealth,
     /// To harm the gateway.
@@ -89,6 +101,8 @@ impl Deed {
             | Self::SeeOrder(_)
             | Self::SeeDraw(_)
             | Self::SeeReceipt(_)
+            | Self::SeeLedger
+            | Self::Notify { .. }
             | Self::SeeHealth
             | Self::Offend(_) => false,
         }
@@ -127,6 +141,10 @@ pub enum Said {
     Order(OrderSeen),
     /// A payment, and the order it was for.
     Payment(PaymentId, PaymentStatus, OrderSeen),
+    /// How a payment on the provider's page stands now, and its order.
+    Page(PaymentId, PaymentStatus, OrderSeen),
+    /// What each order has brought in, by the ledger.
+    Ledger(BTreeMap<(OrderId, Currency), i64>),
     /// A draw: its commitment, the entrants once they are fixed, and the rest once it is drawn.
     Draw([u8; 32], Option<Entrants>, Option<Box<DrawBundle>>),
     /// The proof that a ticket takes part in a draw, and its place once it is drawn.
@@ -270,9 +288,11 @@ pub struct Refunded {
     pub refund: PaymentId,
     /// The order.
     pub order: OrderId,
+    /// The payment on a page from which it goes back.
+    pub of: Option<PaymentId>,
     /// The amount.
     pub amount: Money,
-    /// Whether the money went back.
+    /// Whether the money went back. A failure after a success is a bounce.
     pub outcome: PaymentOutcome,
 }
 
@@ -347,6 +367,7 @@ impl Visits {
                 let state = if bundle.is_some() { "a draw" } else { "a draw to come" };
                 format!("{state} of {:?}", entrants.map(|entrants| entrants.count))
             }
+            Said::Ledger(sums) => format!("a ledger with {} sums", sums.len()),
             Said::Receipt(_, place) => format!("a receipt of place {place:?}"),
             said => format!("{said:?}"),
         };
@@ -365,7 +386,7 @@ impl Visits {
 
     /// The payment provider, as this name, decided a refund.
     pub fn note_refund(&self, by: &str, refunded: Refunded) {
-        let Refunded { refund, order, amount, outcome } = refunded;
+        let Refunded { refund, order, amount, outcome, .. } = refunded;
         self.trace.note(by, format!("{refund} of {order}, {amount:?} back: {outcome:?}"));
         self.lock().events.push(Event::Refunded(refunded));
     }

@@ -174,6 +174,7 @@ impl World {
         self.summary.passed = self.plant.passed();
         self.summary.edges = self.plant.edges();
         self.summary.webhooks = self.webhooks.counts();
+        self.summary.webhooks.extend(self.shop.web.books.counts());
         self.summary.upgrades = self.upgrades.counts();
         if let Some(step) = self.director.without_effect(&self.plant).filter(|_| self.plan.is_thorough) {
             return Err(Failure::Void(format!("`{step}` never took effect; `thorough = no` lets that pass")));

@@ -13,7 +13,8 @@ fn may_refuse(deed: &Deed, status: u16) -> bool {
         Deed::Guest | Deed::SeeLine(_) | Deed::SeeSeats(..) | Deed::SeeDraw(_) | Deed::SeeHealth => false,
         // A buyer who returns may have bought as many tickets as allowed.
         Deed::Join(_) => matches!(status, 409 | 422),
-        Deed::SeeTicket(_) | Deed::SeeOrder(_) => false,
+        Deed::SeeTicket(_) | Deed::SeeOrder(_) | Deed::SeeLedger => false,
+        Deed::Notify { is_forged, .. } => *is_forged && status == 400,
         // It is the user's own ticket, but it may have ended.
         Deed::Claim(_) | Deed::Leave(_) => matches!(status, 409 | 410),
         // The ticket may not have been in a draw.
@@ -40,6 +41,9 @@ impl Checker for Contract {
             let asked = || format!("visit @{} ({:?})", visit.number, visit.deed);
             match said {
                 Said::Unfit(what) => return Err(format!("{} met {what}", asked())),
+                Said::Done if matches!(visit.deed, Deed::Notify { is_forged: true, .. }) => {
+                    return Err(format!("{} was taken", asked()));
+                }
                 // The organiser may count the limit by e-mail address.
                 Said::Refused(422, code) if matches!(visit.deed, Deed::Order(_)) && code == "address_limit" => {}
                 Said::Refused(status, code) if !may_refuse(&visit.deed, *status) => {
@@ -69,5 +73,8 @@ mod tests {
         check(hold(), refused(404, "no_such_showtime")).expect_err("it is there");
         check(Deed::SeeLine(showtime), refused(404, "no_such_showtime")).expect_err("it is there");
         check(hold(), Said::Unfit("500 internal".to_owned())).expect_err("a mistake");
+        let notice = |is_forged| Deed::Notify { reference: String::new(), is_forged };
+        check(notice(true), Said::Done).expect_err("it is forged");
+        check(notice(false), refused(400, "invalid_notice")).expect_err("it is not forged");
     }
 }

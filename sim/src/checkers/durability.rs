@@ -69,6 +69,8 @@ impl Durability {
                 if let Ask::Shard(command) = &call.ask {
                     match &**command {
                         ShardCommand::RecordPayment(ask) => drop(self.payments.insert((ask.order, ask.payment))),
+                        ShardCommand::RecordTransfer(ask) => drop(self.payments.insert((ask.order, ask.payment))),
+                        ShardCommand::RecordOwnRefund(ask) => drop(self.payments.insert((ask.order, ask.refund))),
                         ShardCommand::RecordRefund(ask) => drop(self.payments.insert((ask.order, ask.refund))),
                         _ => {}
                     }

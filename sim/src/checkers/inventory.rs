@@ -12,6 +12,9 @@ use vestibule_engine::{
     ShardCommand, ShardQuery, ShowtimeId, Timestamp, UserId,
 };
 
+/// From this level on money that comes late does not revive an order that was cancelled.
+const ENDS_ARE_FINAL: Level = 3;
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Seat {
     Free,
@@ -68,6 +71,8 @@ enum Stage {
 struct Order {
     user: UserId,
     stage: Stage,
+    /// Whether it was cancelled at a level at which that is final.
+    is_final: bool,
 }
 
 /// See the module's documentation.
@@ -92,6 +97,7 @@ fn asker(told: Option<&Told>) -> Option<UserId> {
             Some(ask.user)
         }
         ShardCommand::CancelOrder(ask) => Some(ask.user),
+        ShardCommand::AwaitTransfer(ask) => Some(ask.user),
         ShardCommand::LeaveQueue(ask) => Some(ask.user),
         ShardCommand::LeaveWaitlist(ask) => Some(ask.user),
         _ => None,
@@ -294,17 +300,27 @@ impl Inventory {
                 let hold = self.holds.iter_mut().find(|(id, hold)| is_wanted(**id, hold) && is_free(hold));
                 let (&id, hold) = hold.ok_or("there is no such hold")?;
                 (hold.order, hold.expires_at) = (Some(*order), *pay_by);
-                self.orders.insert(*order, Order { user: *user, stage: Stage::Pending(id) });
+                self.orders.insert(*order, Order { user: *user, stage: Stage::Pending(id), is_final: false });
+            }
+            Event::TransferAwaited { order, hold, pay_by } => {
+                let held = self.holds.get_mut(hold).ok_or_else(|| format!("{hold} is not there"))?;
+                owned(held.user)?;
+                if held.order != Some(*order) || *pay_by < held.expires_at {
+                    return Err(format!("{hold} is ordered as {:?} until {:?}", held.order, held.expires_at));
+                }
+                held.expires_at = *pay_by;
             }
             Event::OrderCanceled { order, user, .. } | Event::OrderExpired { order, user, .. } => {
                 if matches!(record.event, Event::OrderCanceled { .. }) {
                     owned(*user)?;
                 }
+                let is_final =
+                    matches!(record.event, Event::OrderCanceled { .. }) && self.level(order.group()) >= ENDS_ARE_FINAL;
                 let known = self.orders.get_mut(order).ok_or("nobody placed it")?;
                 if !matches!(known.stage, Stage::Pending(_)) || known.user != *user {
                     return Err(format!("it was {:?}", known.stage));
                 }
-                known.stage = Stage::Ended;
+                (known.stage, known.is_final) = (Stage::Ended, is_final);
             }
             Event::SeatsPurchased { order, places } => self.sell(record.at, showtime, *order, places)?,
             Event::ShowtimeCanceled { .. } => {
@@ -356,6 +372,7 @@ impl Inventory {
                 };
                 self.move_places(showtime, places, |seat| seat == Seat::Held(hold), to, change)
             }
+            Stage::Ended if order.is_final => Err(format!("{id} completed, though it was cancelled")),
             Stage::Ended => {
                 let change = |area: &mut Area, count: u32| {
                     area.sold += count;

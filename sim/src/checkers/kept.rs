@@ -44,7 +44,7 @@ impl Kept {
                     self.released.insert(*hold);
                 }
             }
-            Said::Order(order) | Said::Payment(_, _, order) => {
+            Said::Order(order) | Said::Payment(_, _, order) | Said::Page(_, _, order) => {
                 let is_own = !matches!(deed, Deed::Refund(_));
                 let (known, owner) = self.orders.entry(order.order).or_insert_with(|| (order.clone(), user));
                 if (known.hold, known.showtime, known.total) != (order.hold, order.showtime, order.total)
@@ -55,7 +55,10 @@ impl Kept {
                 if matches!(order.state, Seen::Completed | Seen::Canceled) {
                     self.final_states.insert(order.order, order.state);
                 }
-                if let Said::Payment(payment, status, _) = said {
+                // A page that has ended unpaid is no payment of its order.
+                if let Said::Payment(payment, status, _) | Said::Page(payment, status @ PaymentStatus::Succeeded, _) =
+                    said
+                {
                     self.payments.insert((order.order, *payment), *status);
                 }
             }

@@ -22,8 +22,8 @@ use std::time::Duration;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     ChangeHold, GroupId, HoldAnswer, HoldId, LeaveQueue, LeaveWaitlist, OfferId, OrderId, OrderState, Outcome,
-    PlaceNamedOrder, Refusal, Reply, RequestId, SeatChoice, SeatId, ShardAnswer, ShardCommand, ShowtimeId, Timestamp,
-    UserId,
+    PlaceNamedOrder, RecordPayment, RecordTransfer, Refusal, Reply, RequestId, SeatChoice, SeatId, ShardAnswer,
+    ShardCommand, ShowtimeId, Timestamp, UserId,
 };
 
 /// The search gives up after this many states.
@@ -415,13 +415,18 @@ impl Linearizable {
                         put(hold.showtime, &mut hold.seats.iter().copied(), maybe(Effect::Free(id)));
                     }
                 }
-                (ShardCommand::RecordPayment(_), Some(Ok(Outcome::Ordered { order })))
-                    if order.state == OrderState::Completed =>
-                {
+                (
+                    ShardCommand::RecordPayment(_) | ShardCommand::RecordTransfer(_),
+                    Some(Ok(Outcome::Ordered { order })),
+                ) if order.state == OrderState::Completed => {
                     put(order.showtime, &mut order.places.seats.iter().copied(), certain(Effect::Sell(order.hold)));
                 }
-                (ShardCommand::RecordPayment(ask), None) => {
-                    if let Some((id, hold)) = orders.get(&ask.order).and_then(|id| Some((*id, holds.get(id)?))) {
+                (
+                    ShardCommand::RecordPayment(RecordPayment { order, .. })
+                    | ShardCommand::RecordTransfer(RecordTransfer { order, .. }),
+                    None,
+                ) => {
+                    if let Some((id, hold)) = orders.get(order).and_then(|id| Some((*id, holds.get(id)?))) {
                         put(hold.showtime, &mut hold.seats.iter().copied(), maybe(Effect::Sell(id)));
                     }
                 }

@@ -126,7 +126,14 @@ impl MoneyAtRest {
                     return Err(format!("{order} completed twice"));
                 }
                 let currency = known.currency;
-                self.account(*order, currency)?.sold += price;
+                let account = self.account(*order, currency)?;
+                account.sold += price;
+                // Transfers add up: what the last one lacks had come before, and is no longer due.
+                if let Some(Ask::Shard(command)) = told.map(|told| &told.ask)
+                    && let ShardCommand::RecordTransfer(ask) = &**command
+                {
+                    account.due -= (price - ask.amount.amount).max(0);
+                }
             }
             Event::SeatsReleased { places, .. } => {
                 let Some(order) = self.refunded(showtime, places, told) else { return Ok(()) };

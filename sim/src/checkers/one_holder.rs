@@ -74,7 +74,7 @@ impl OneHolder {
                 let claim = Claim { hold, user, called, heard: at, open_from, sold_from, refunded_from };
                 self.claims.entry(id).or_insert(claim);
             }
-            (_, Said::Order(order) | Said::Payment(_, _, order)) => {
+            (_, Said::Order(order) | Said::Payment(_, _, order) | Said::Page(_, _, order)) => {
                 self.holds.insert(order.order, order.hold);
                 if order.state == OrderState::Completed
                     && !matches!(deed, Deed::Refund(_))

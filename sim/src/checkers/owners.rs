@@ -23,6 +23,8 @@ impl Owners {
                 (ask.hold.to_string(), ask.user, self.holds.get(&ask.hold)?)
             }
             ShardCommand::BeginPayment(ask) => (ask.order.to_string(), ask.user, self.orders.get(&ask.order)?),
+            ShardCommand::OpenPayment(ask) => (ask.order.to_string(), ask.user, self.orders.get(&ask.order)?),
+            ShardCommand::AwaitTransfer(ask) => (ask.order.to_string(), ask.user, self.orders.get(&ask.order)?),
             ShardCommand::CancelOrder(ask) => (ask.order.to_string(), ask.user, self.orders.get(&ask.order)?),
             _ => return None,
         };

@@ -1,11 +1,12 @@
 //! No buyer is charged twice for one order, however often they click and whatever breaks. Orders that were placed while
-//! their group was at level 1 are exempt, since its rules allowed that.
+//! their group was at level 1 are exempt, since its rules allowed that. A wrong sum pays for nothing and goes back, so the
+//! buyer may pay once more.
 
 use super::{Checker, Look};
 use crate::history::Ask;
 use crate::visits::{self, Charged};
 use std::collections::{BTreeMap, BTreeSet};
-use vestibule_engine::{Event as Fact, GroupId, OrderId, PaymentId, PaymentOutcome, ShardCommand};
+use vestibule_engine::{Event as Fact, GroupId, Money, OrderId, PaymentId, PaymentOutcome, ShardCommand};
 
 /// From this level on an order is charged by one payment at a time.
 const LEVEL: u32 = 2;
@@ -15,8 +16,8 @@ const LEVEL: u32 = 2;
 pub struct PaidOnce {
     /// Groups at this level or above.
     raised: BTreeSet<GroupId>,
-    /// Orders that were placed in these groups, and the payment that took money.
-    orders: BTreeMap<OrderId, Option<PaymentId>>,
+    /// Orders that were placed in these groups, with their price and the payment that took it.
+    orders: BTreeMap<OrderId, (Money, Option<PaymentId>)>,
 }
 
 impl PaidOnce {
@@ -25,7 +26,9 @@ impl PaidOnce {
         if charged.outcome != PaymentOutcome::Succeeded || charged.amount.amount == 0 {
             return Ok(());
         }
-        let Some(first) = self.orders.get_mut(&charged.order) else { return Ok(()) };
+        let Some((_, first)) = self.orders.get_mut(&charged.order).filter(|(total, _)| *total == charged.amount) else {
+            return Ok(());
+        };
         match *first.get_or_insert(charged.payment) {
             first if first != charged.payment => {
                 Err(format!("{} was charged twice, as {first} and as {}", charged.order, charged.payment))
@@ -51,10 +54,10 @@ impl Checker for PaidOnce {
                     self.raised.insert(played.group);
                 }
                 for record in &told.events {
-                    if let Fact::OrderPlaced { order, .. } = &record.event
+                    if let Fact::OrderPlaced { order, total, .. } = &record.event
                         && self.raised.contains(&played.group)
                     {
-                        self.orders.insert(*order, None);
+                        self.orders.insert(*order, (*total, None));
                     }
                 }
             }

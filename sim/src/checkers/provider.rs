@@ -1,6 +1,7 @@
 //! The payment provider and the log agree. Every charge that took money is in the log once, for the same order and
 //! amount, and the log has no other payments. The same goes for refunds. A payment that a buyer was told of was
-//! recorded by a gateway, not only because of the provider's notice. At the end no order has kept more than its price.
+//! recorded by a gateway, not only because of the provider's notice. At the end no order has kept more than its price,
+//! and the ledger shows what the provider has kept. Never does more go back than was taken.
 
 use super::{Checker, Look};
 use crate::history::{Ask, Happening};
@@ -9,8 +10,8 @@ use crate::visits::{self, Charged, Refunded, Said};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_client::PaymentStatus;
 use vestibule_engine::{
-    Event as Fact, Money, OrderId, OrderState, PaymentId, PaymentOutcome, RequestId, ShardAnswer, ShardCommand,
-    ShardQuery,
+    Currency, Event as Fact, Money, OrderId, OrderState, PaymentId, PaymentOutcome, RecordPayment, RecordTransfer,
+    RequestId, ShardAnswer, ShardCommand, ShardQuery,
 };
 
 /// See the module's documentation.
@@ -20,6 +21,8 @@ pub struct Provider {
     charges: BTreeMap<PaymentId, Charged>,
     /// Refunds, as the provider decided them.
     refunds: BTreeMap<PaymentId, Refunded>,
+    /// Refunds that arrived and came back.
+    bounced: BTreeSet<PaymentId>,
     /// What was refunded of the provider's charges, by the log.
     returned: BTreeMap<PaymentId, (OrderId, Money)>,
     /// Payments that buyers without a gateway record themselves. No provider charged them.
@@ -32,23 +35,57 @@ pub struct Provider {
     by_gateways: BTreeSet<PaymentId>,
     /// Payments whose outcome a visitor was told, with the visit.
     told: BTreeMap<PaymentId, usize>,
+    /// Pages of which a visitor was told that they have failed, with the visit.
+    denied: BTreeMap<PaymentId, usize>,
+    /// The ledger, as a gateway has shown it at the end.
+    ledger: Option<BTreeMap<(OrderId, Currency), i64>>,
 }
 
 impl Provider {
     fn note_charge(&mut self, charged: Charged) -> Result<(), String> {
-        let known = self.charges.entry(charged.payment).or_insert(charged);
-        if *known != charged {
-            return Err(format!("the provider was asked for {charged:?} and had decided {known:?}"));
+        match self.charges.insert(charged.payment, charged) {
+            Some(known) => Err(format!("the provider was asked for {charged:?} and had decided {known:?}")),
+            None => Ok(()),
+        }
+    }
+
+    fn note_refund(&mut self, refunded: Refunded) -> Result<(), String> {
+        if let Some(known) = self.refunds.insert(refunded.refund, refunded) {
+            if known.outcome == PaymentOutcome::Failed
+                || refunded != (Refunded { outcome: PaymentOutcome::Failed, ..known })
+            {
+                return Err(format!("the provider was asked for {refunded:?} and had decided {known:?}"));
+            }
+            self.bounced.insert(known.refund);
+        }
+        if self.kept().get(&(refunded.order, refunded.amount.currency)).is_some_and(|kept| *kept < 0) {
+            return Err(format!("with {refunded:?} more has gone back than was taken for the order"));
+        }
+        let Some(of) = refunded.of else { return Ok(()) };
+        let back: i64 = self.given().filter(|it| it.of == Some(of)).map(|it| it.amount.amount).sum();
+        let paid = self.taken().find(|it| it.payment == of && it.amount.currency == refunded.amount.currency);
+        if paid.is_none_or(|paid| paid.amount.amount < back) {
+            return Err(format!("with {refunded:?} more has gone back than its payment took: {paid:?}"));
         }
         Ok(())
     }
 
-    fn note_refund(&mut self, refunded: Refunded) -> Result<(), String> {
-        let known = self.refunds.entry(refunded.refund).or_insert(refunded);
-        if *known != refunded {
-            return Err(format!("the provider was asked for {refunded:?} and had decided {known:?}"));
+    fn taken(&self) -> impl Iterator<Item = &Charged> {
+        self.charges.values().filter(|charge| charge.outcome == PaymentOutcome::Succeeded)
+    }
+
+    fn given(&self) -> impl Iterator<Item = &Refunded> {
+        self.refunds.values().filter(|refund| refund.outcome == PaymentOutcome::Succeeded)
+    }
+
+    /// What the provider took for each order, less what it gave back.
+    fn kept(&self) -> BTreeMap<(OrderId, Currency), i64> {
+        let mut kept = BTreeMap::new();
+        let moved = self.taken().map(|it| (it.order, it.amount, 1));
+        for (order, money, sign) in moved.chain(self.given().map(|it| (it.order, it.amount, -1))) {
+            *kept.entry((order, money.currency)).or_default() += sign * money.amount;
         }
-        Ok(())
+        kept
     }
 
     fn note_returned(&mut self, order: OrderId, id: PaymentId, amount: Money) -> Result<(), String> {
@@ -56,7 +93,10 @@ impl Provider {
         if !self.charges.values().any(|charge| charge.order == order && charge.outcome == PaymentOutcome::Succeeded) {
             return Ok(());
         }
-        let refund = self.refunds.get(&id).filter(|refund| refund.outcome == PaymentOutcome::Succeeded);
+        let refund = self
+            .refunds
+            .get(&id)
+            .filter(|refund| refund.outcome == PaymentOutcome::Succeeded || self.bounced.contains(&id));
         if refund.is_none_or(|refund| (refund.order, refund.amount) != (order, amount)) {
             return Err(format!(
                 "the log has {amount:?} of {order} gone back as {id}, and the provider has {refund:?}"
@@ -84,9 +124,10 @@ impl Provider {
             self.notices.insert(request);
         } else if (by.starts_with("buyer-") || by.starts_with("registrar"))
             && let Ask::Shard(command) = ask
-            && let ShardCommand::RecordPayment(ask) = &**command
+            && let ShardCommand::RecordPayment(RecordPayment { payment, .. })
+            | ShardCommand::RecordTransfer(RecordTransfer { payment, .. }) = &**command
         {
-            self.others.insert(ask.payment);
+            self.others.insert(*payment);
         }
     }
 
@@ -117,9 +158,17 @@ impl Checker for Provider {
             match event {
                 visits::Event::Charged(charged) => self.note_charge(*charged)?,
                 visits::Event::Refunded(refunded) => self.note_refund(*refunded)?,
-                visits::Event::Ended { visit, said: Said::Payment(id, status, order), .. } => {
+                visits::Event::Ended {
+                    visit,
+                    said: Said::Payment(id, status, order) | Said::Page(id, status @ PaymentStatus::Succeeded, order),
+                    ..
+                } => {
                     self.note_told(visit.number, order.order, *id, *status)?;
                 }
+                visits::Event::Ended { visit, said: Said::Page(id, PaymentStatus::Failed, _), .. } => {
+                    self.denied.entry(*id).or_insert(visit.number);
+                }
+                visits::Event::Ended { said: Said::Ledger(sums), .. } => self.ledger = Some(sums.clone()),
                 _ => {}
             }
         }
@@ -144,34 +193,49 @@ impl Checker for Provider {
             if let Fact::PaymentRefunded { order, refund, amount } = &record.event {
                 self.note_returned(*order, *refund, *amount)?;
             }
+            if let Fact::RefundFailed { refund, .. } = &record.event {
+                self.returned.remove(refund);
+            }
         }
         Ok(())
     }
 
     fn finish(&mut self, last: &Look) -> Result<(), String> {
-        let mut taken: BTreeMap<OrderId, i64> = BTreeMap::new();
-        for charge in self.charges.values().filter(|charge| charge.outcome == PaymentOutcome::Succeeded) {
+        let mut taken: BTreeMap<(OrderId, Currency), i64> = BTreeMap::new();
+        for charge in self.taken() {
             if !self.captured.contains_key(&charge.payment) {
                 return Err(format!("the provider took {charge:?}, and the log knows nothing of it"));
             }
-            *taken.entry(charge.order).or_default() += charge.amount.amount;
+            if let Some(visit) = self.denied.get(&charge.payment) {
+                return Err(format!("the provider took {charge:?}, and visit @{visit} was told that it has failed"));
+            }
+            *taken.entry((charge.order, charge.amount.currency)).or_default() += charge.amount.amount;
         }
-        let mut refunds = self.refunds.values().filter(|refund| refund.outcome == PaymentOutcome::Succeeded);
-        if let Some(refund) = refunds.find(|refund| !self.returned.contains_key(&refund.refund)) {
+        if let Some(refund) = self.given().find(|refund| !self.returned.contains_key(&refund.refund)) {
             return Err(format!("the provider gave back {refund:?}, and the log knows nothing of it"));
+        }
+        if let Some(id) = self.bounced.iter().find(|id| self.returned.contains_key(id)) {
+            return Err(format!("the refund {id} has bounced, and the log has it as paid"));
         }
         if let Some((id, visit)) = self.told.iter().find(|(id, _)| !self.by_gateways.contains(id)) {
             return Err(format!("visit @{visit} was told of {id}, which no gateway has recorded"));
         }
-        for (&id, &taken) in &taken {
+        let all_kept = self.kept();
+        for (&(id, currency), &taken) in &taken {
+            let kept = all_kept[&(id, currency)];
             for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| *group == id.group()) {
                 let ShardAnswer::Order(Some(order)) = replica.ask(&ShardQuery::Order(id))? else {
                     return Err(format!("node {node} does not know {id}, for which the provider took {taken}"));
                 };
                 let said = |what: &str| Err(format!("node {node}: {id} {what}; the provider took {taken}: {order:?}"));
-                let kept = taken - order.refunded.amount;
-                if order.captured.amount != taken {
-                    return said("was paid another sum");
+                if currency != order.total.currency {
+                    if kept != 0 {
+                        return said("has kept money in another currency");
+                    }
+                    continue;
+                }
+                if (order.captured.amount, order.refunded.amount) != (taken, taken - kept) {
+                    return said("was paid another sum, or has given another back");
                 }
                 if !(0..=order.total.amount).contains(&kept) {
                     return said("has kept more than its price, or given back more than it took");
@@ -179,6 +243,10 @@ impl Checker for Provider {
                 if (order.state == OrderState::Completed) != (kept > 0) {
                     return said("is bought and not paid for, or paid for and not bought");
                 }
+            }
+            let shown = self.ledger.as_ref().map(|ledger| ledger.get(&(id, currency)));
+            if shown.is_some_and(|shown| shown != Some(&kept)) {
+                return Err(format!("the ledger has {shown:?} for {id}, and the provider has kept {kept}"));
             }
         }
         Ok(())
@@ -235,7 +303,7 @@ mod tests {
     fn returned(stage: &Stage, refund: u64, amount: i64) -> Look {
         let (order, amount) = (OrderId::new(stage.group(), 1), Money { amount, ..PRICE });
         let (refund, outcome) = (PaymentId(refund), PaymentOutcome::Succeeded);
-        let returned = visits::Event::Refunded(Refunded { refund, order, amount, outcome });
+        let returned = visits::Event::Refunded(Refunded { refund, order, of: None, amount, outcome });
         Look { visits: vec![returned], ..Look::default() }
     }
 
@@ -339,6 +407,33 @@ mod tests {
         with(&[gone.clone(), returned(&stage, 99, 7), recorded.clone()]).expect_err("two sums under one id");
         let error = with(&[gone, returned(&stage, 98, 2_500), recorded]).expect_err("it went back twice");
         assert!(error.contains("the log knows nothing of it"), "{error}");
+    }
+
+    #[test]
+    fn a_refund_too_many_and_a_bounce_that_nobody_heard_of_are_noticed() {
+        let (mut stage, begun) = ordered();
+        let mut looks = vec![begun, charges(&[charged(&stage, 44), charged(&stage, 45)])];
+        looks.extend([44, 45].map(|payment| by("gateway-1", stage.pay(1, payment, 2_500))));
+        looks.push(refund(&mut stage, 2_500));
+        let with = |more: Look| check(&stage, &[&looks[..], &[more]].concat()).expect_err("it is wrong");
+        assert!(with(returned(&stage, 99, 2_500)).contains("had decided"));
+        assert!(with(returned(&stage, 98, 2_501)).contains("more has gone back"));
+        let mut bounce = returned(&stage, 99, 2_500);
+        let visits::Event::Refunded(refunded) = &mut bounce.visits[0] else { panic!("it is a refund") };
+        refunded.outcome = PaymentOutcome::Failed;
+        assert!(with(bounce).contains("has bounced"));
+    }
+
+    #[test]
+    fn a_ledger_that_differs_is_noticed() {
+        let (mut stage, begun) = ordered();
+        let looks = [begun, charges(&[charged(&stage, 44)]), by("gateway-1", stage.pay(1, 44, 2_500))];
+        let shows = |sum| {
+            let sums = [((charged(&stage, 44).order, PRICE.currency), sum)].into();
+            check(&stage, &[&looks[..], &[visited(&[(None, Deed::SeeLedger, Said::Ledger(sums))])]].concat())
+        };
+        shows(2_500).expect("as it is");
+        shows(5_000).expect_err("it is booked twice");
     }
 
     #[test]

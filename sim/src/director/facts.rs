@@ -46,9 +46,9 @@ impl Facts {
                 visits::Event::Charged(Charged { payment, order, amount, outcome: PaymentOutcome::Succeeded }) => {
                     (&mut self.charges, payment, order, amount)
                 }
-                visits::Event::Refunded(Refunded { refund, order, amount, outcome: PaymentOutcome::Succeeded }) => {
-                    (&mut self.refunds, refund, order, amount)
-                }
+                visits::Event::Refunded(Refunded {
+                    refund, order, amount, outcome: PaymentOutcome::Succeeded, ..
+                }) => (&mut self.refunds, refund, order, amount),
                 _ => continue,
             };
             books.insert(id, (order, amount.amount));

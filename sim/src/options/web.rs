@@ -99,6 +99,7 @@ impl fmt::Display for WebOptions {
             self.skew_max_ms
         )?;
         writeln!(f, "  payments: {provider}")?;
+        writeln!(f, "  payment pages: {}", provider.pages)?;
         write!(
             f,
             "  clients: {} attempts of {:?}, {:?} in all, {:?} to {:?} apart, {} connections kept",
@@ -129,6 +130,56 @@ pub struct ProviderOptions {
     pub again: u64,
     /// Of how many orders in a hundred the first refund fails.
     pub bounced: u64,
+    /// What happens on its page, and what else goes wrong with it.
+    pub pages: PageOptions,
+}
+
+/// What happens on the provider's page. By default nobody goes there. All but `down` count cases in a hundred.
+#[derive(Debug, Clone, Default)]
+pub struct PageOptions {
+    /// Orders that are paid there.
+    pub used: u64,
+    /// Pages that take another amount or currency.
+    pub wrong: u64,
+    /// Changes of a payment of which no notice tells.
+    pub never: u64,
+    /// Changes of which a forged notice tells too.
+    pub forged: u64,
+    /// Keys under which an error is stored.
+    pub spoiled: u64,
+    /// Refunds that hang or bounce.
+    pub slow_refunds: u64,
+    /// Calls that find the provider busy.
+    pub busy: u64,
+    /// For how many milliseconds it is down now and then.
+    pub down: u64,
+}
+
+impl PageOptions {
+    /// Draws them.
+    pub fn draw(dice: &mut Dice) -> Self {
+        Self {
+            used: *dice.pick(&[40, 75]),
+            wrong: *dice.pick(&[5, 30]),
+            never: *dice.pick(&[0, 0, 60]),
+            forged: 15,
+            spoiled: *dice.pick(&[0, 10]),
+            slow_refunds: *dice.pick(&[30, 80]),
+            busy: *dice.pick(&[0, 10]),
+            down: *dice.pick(&[0, 0, 3_000]),
+        }
+    }
+}
+
+impl fmt::Display for PageOptions {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { used, wrong, never, forged, spoiled, slow_refunds, busy, down } = self;
+        write!(
+            f,
+            "{used} % of orders, {wrong} % with a wrong sum; notices {never} % never, {forged} % forged; {spoiled} % of \
+             keys store an error; {slow_refunds} % of refunds hang or bounce; {busy} % busy, down for {down} ms"
+        )
+    }
 }
 
 impl ProviderOptions {
@@ -142,13 +193,14 @@ impl ProviderOptions {
             notice_max: *dice.pick(&[200, 3_000, 12_000]),
             again: *dice.pick(&[5, 30]),
             bounced: *dice.pick(&[10, 40]),
+            pages: PageOptions::draw(dice),
         }
     }
 }
 
 impl fmt::Display for ProviderOptions {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { lost, missed, slow, slow_max, notice_max, again, bounced } = self;
+        let Self { lost, missed, slow, slow_max, notice_max, again, bounced, .. } = self;
         write!(
             f,
             "{lost} % of charges unanswered, {missed} % missed, {slow} % slow by up to {slow_max} ms each way; notices \

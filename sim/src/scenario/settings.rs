@@ -125,7 +125,7 @@ pub(crate) const SETTINGS: &[Setting] = &[
         |plan, value| {
             let slow = ProviderOptions { slow: 100, slow_max: 1_500, ..ProviderOptions::default() };
             let unreliable =
-                ProviderOptions { lost: 30, missed: 20, notice_max: 3_000, again: 30, bounced: 40, ..slow };
+                ProviderOptions { lost: 30, missed: 20, notice_max: 3_000, again: 30, bounced: 40, ..slow.clone() };
             let providers = [("reliable", ProviderOptions::default()), ("slow", slow), ("unreliable", unreliable)];
             plan.options.web.provider = choice(value, &providers)?;
         }

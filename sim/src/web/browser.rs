@@ -1,5 +1,6 @@
 //! The real HTTP client, which notes its requests and their answers.
 
+use super::by_hand::Request;
 use super::net::{HttpConnector, PORT};
 use crate::dice::Dice;
 use crate::names::gateway_name;
@@ -35,6 +36,7 @@ pub(super) type Reading = Option<Said>;
 pub(super) struct Browser {
     name: String,
     pub(super) web: Web,
+    trace: Trace,
     /// Through all gateways.
     roaming: Client<HttpConnector>,
     /// Through one gateway each.
@@ -73,7 +75,7 @@ impl Browser {
         let ids = (0..map.seat_count() as u32).map(SeatId);
         let seats = ids.filter_map(|seat| Some((map.label(seat)?, seat))).collect();
         let web = shop.web.clone();
-        Self { name, web, roaming, pinned, house, seats, user: None, seen: BTreeMap::new(), dice }
+        Self { name, web, trace: trace.clone(), roaming, pinned, house, seats, user: None, seen: BTreeMap::new(), dice }
     }
 
     pub(super) fn client(&self, way: Way) -> Client<HttpConnector> {
@@ -90,7 +92,12 @@ impl Browser {
 
     /// Draws one certain gateway, or any.
     pub(super) fn some_way(&mut self) -> Way {
-        if self.dice.percent(50) { Way::Any } else { Way::Gateway(1 + self.dice.index(self.pinned.len())) }
+        if self.dice.percent(50) { Way::Any } else { Way::Gateway(self.some_gateway()) }
+    }
+
+    /// Draws the number of a gateway.
+    pub(super) fn some_gateway(&mut self) -> usize {
+        1 + self.dice.index(self.pinned.len())
     }
 
     pub(super) async fn pause(&mut self, millis: std::ops::RangeInclusive<u64>) {
@@ -111,11 +118,34 @@ impl Browser {
         asked: impl Future<Output = Result<T, Error>>,
         read: impl FnOnce(&T) -> Reading,
     ) -> (Said, Option<T>) {
+        let visit = self.begin(way, key, deed);
+        let answered = asked.await;
+        let said = match &answered {
+            Ok(answer) => read(answer).unwrap_or_else(|| Said::Unfit("it cannot be read".to_owned())),
+            Err(error) => said(error),
+        };
+        (self.end(&visit, said), answered.ok())
+    }
+
+    /// Sends a request that is written by hand, and notes it.
+    pub(super) async fn send(
+        &self,
+        gateway: usize,
+        key: Option<&IdempotencyKey>,
+        deed: Deed,
+        request: Request,
+        read: impl FnOnce(&serde_json::Value) -> Reading,
+    ) -> Said {
+        let visit = self.begin(Way::Gateway(gateway), key, deed);
+        self.end(&visit, request.send(gateway, &self.trace, read).await)
+    }
+
+    fn begin(&self, way: Way, key: Option<&IdempotencyKey>, deed: Deed) -> Arc<Visit> {
         let through = match way {
             Way::Any => None,
             Way::Gateway(number) => self.web.life(number).map(|life| (number, life)),
         };
-        let visit = self.web.visits.begin(Visit {
+        self.web.visits.begin(Visit {
             number: 0,
             by: self.name.clone(),
             user: self.user,
@@ -123,15 +153,13 @@ impl Browser {
             through,
             deed,
             at: Duration::ZERO,
-        });
-        let answered = asked.await;
-        let said = match &answered {
-            Ok(answer) => read(answer).unwrap_or_else(|| Said::Unfit("it cannot be read".to_owned())),
-            Err(error) => said(error),
-        };
-        let life = through.and_then(|(gateway, _)| self.web.life(gateway));
-        self.web.visits.end(&visit, life, said.clone());
-        (said, answered.ok())
+        })
+    }
+
+    fn end(&self, visit: &Arc<Visit>, said: Said) -> Said {
+        let life = visit.through.and_then(|(gateway, _)| self.web.life(gateway));
+        self.web.visits.end(visit, life, said.clone());
+        said
     }
 
     /// Makes a request under a key. Repeats it while its outcome is unknown, and now and then afterwards too, maybe

@@ -2,7 +2,7 @@
 //! inspector, and the sender of the payment provider's notices.
 
 use super::browser::Browser;
-use super::{inspector, offender, promoter, provider, visitor};
+use super::{inspector, notices, offender, promoter, provider, visitor};
 use crate::dice::Dice;
 use crate::names::{address, visitors_name};
 use crate::net::SimConnector;
@@ -67,7 +67,14 @@ impl Host {
                 let dice = |what: &str| Dice::new(options.seed, &format!("{what} of the provider"));
                 let (name, again) = (provider::NAME.to_owned(), options.market.again);
                 let client = Client::new(name, cluster, shop.history.clone(), dice("requests"), again);
-                provider::notify(&client, &options.web.provider, shop, dice("notices")).await;
+                notices::notify(
+                    browser(provider::NAME.to_owned()),
+                    &client,
+                    &options.web.provider,
+                    shop,
+                    dice("notices"),
+                )
+                .await;
                 shop.web.leave();
             }
         };

@@ -1,9 +1,14 @@
-//! Checks, once nothing happens any more, that every gateway shows the last event of every showtime.
+//! Checks, once nothing happens any more, that every gateway shows the last event of every showtime. Then reads
+//! the ledger, for a checker to compare.
 
 use super::browser::{Browser, Way};
-use crate::visits::Said;
+use super::by_hand::Request;
+use crate::visits::{Deed, Said};
 use crate::workload::{Shop, Stage};
+use serde_json::Value;
+use std::collections::BTreeMap;
 use std::time::Duration;
+use vestibule_engine::Currency;
 
 /// Waits until nothing happens any more, and then until no gateway is behind.
 pub(super) async fn inspect(mut browser: Browser, shop: &Shop) {
@@ -22,5 +27,25 @@ pub(super) async fn inspect(mut browser: Browser, shop: &Shop) {
             }
         }
     }
+    if let Some(token) = shop.web.token() {
+        loop {
+            let (path, headers) = ("/ledger".to_owned(), vec![("authorization", format!("Bearer {}", token.as_str()))]);
+            let (request, gateway) =
+                (Request { method: "GET", path, headers, body: String::new() }, browser.some_gateway());
+            if !matches!(browser.send(gateway, None, Deed::SeeLedger, request, read_ledger).await, Said::Unknown(_)) {
+                break;
+            }
+            browser.pause(50..=200).await;
+        }
+    }
     shop.web.note_inspected();
+}
+
+fn read_ledger(ledger: &Value) -> Option<Said> {
+    let mut sums = BTreeMap::new();
+    for line in ledger["items"].as_array()? {
+        let (order, money) = (line["orderId"].as_str()?.parse().ok()?, &line["amount"]);
+        *sums.entry((order, Currency::new(money["currency"].as_str()?)?)).or_default() += money["amount"].as_i64()?;
+    }
+    Some(Said::Ledger(sums))
 }

@@ -1,27 +1,43 @@
-//! The payment provider of a run. All gateways share it, and it outlives them. It can be slow, take money without an
-//! answer, or lose a charge. Later it sends the cluster a notice of everything that it decided, as webhooks do, because
-//! the gateway that got the answer may have died. Gateways have no webhooks yet, so the notices go through a client of
-//! the cluster. It makes refunds too, and some of them fail at first. Once a run closes, it answers at once and loses
-//! nothing.
+//! The payment provider of a run. All gateways share it, and it outlives them. It has a page, and takes tokens too. It can
+//! be slow, busy or down, do something without an answer, store an error under a key, forget a key, or take a wrong sum.
+//! Its refunds fail, hang and bounce. Once a run closes, it answers at once and loses nothing.
 //!
 //! ```text
-//!   gateway ──charge──▶ SimProvider ──▶ Books ──▶ notify ──RecordPayment──▶ cluster
+//!   gateway ──▶ SimProvider ──▶ Books ──▶ notices ──▶ gateway
+//!   visitor ──── on the page ─────┘
 //! ```
 
 pub use crate::names::PROVIDER as NAME;
 pub use crate::options::web::ProviderOptions;
 
+use crate::books::Course;
 use crate::dice::Dice;
-use crate::visits::{Charged, Refunded};
-use crate::workload::{Client, Shop, Stage};
-use futures::future::BoxFuture;
+use crate::trace::hexadecimal;
+use crate::visits::Charged;
+use crate::workload::{Shop, Stage};
+use sha2::{Digest, Sha256};
 use std::sync::Mutex;
 use std::time::Duration;
-use vestibule_engine::{PaymentId, PaymentOutcome, RecordPayment, ShardCommand};
-use vestibule_gateway::{Charge, ChargeError, PaymentProvider, Refund, RefundError, Sandbox};
+use vestibule_engine::{Currency, Money, PaymentOutcome, Timestamp};
+use vestibule_payments::{
+    Abilities, Asked, BadNotice, Begin, Begun, Cancel, Notice, Payment, Provider, ProviderError, Repay, Return, Status,
+};
 
-/// The most milliseconds that a charge takes each way when it is not slow.
+/// The name of its account at the gateways.
+pub(super) const ACCOUNT: &str = "bank";
+/// How the address of each of its pages begins. The reference follows.
+pub(super) const PAGES: &str = "https://provider.example/";
+/// The header with the signature of a notice.
+pub(super) const SIGNATURE: &str = "provider-signature";
+/// The most milliseconds that a call takes each way when it is not slow.
 const USUAL_MAX: u64 = 50;
+/// It is down once in so many milliseconds.
+const DOWN_EVERY: u128 = 12_000;
+/// How long it keeps the key of a refund, besides the time that slow calls take. A gateway that has looked for a refund
+/// asks for it sooner than this.
+const KEYS_FOR: Duration = Duration::from_secs(12);
+/// The most milliseconds until a refund that hangs ends, or one that bounces comes back.
+const REFUND_MAX: u64 = 6_000;
 
 /// The provider as one gateway reaches it.
 pub(super) struct SimProvider {
@@ -30,14 +46,11 @@ pub(super) struct SimProvider {
     dice: Mutex<Dice>,
 }
 
-/// What becomes of one charge.
-struct Fate {
-    way_there: Duration,
-    way_back: Duration,
-    is_missed: bool,
-    is_lost: bool,
-    notice_after: Duration,
-    is_bounced: bool,
+/// The body of a notice, and its signature.
+pub(super) fn signed(notice: &Notice) -> (String, String) {
+    let body = format!("{} {}", notice.of_returns, notice.reference);
+    let signature = signature_of(body.as_bytes());
+    (body, signature)
 }
 
 impl SimProvider {
@@ -46,114 +59,152 @@ impl SimProvider {
         Self { options, shop, dice: Mutex::new(dice) }
     }
 
-    fn draw(&self) -> Fate {
+    /// Draws something by the options that hold now.
+    fn draw<T>(&self, draw: impl FnOnce(&ProviderOptions, &mut Dice) -> T) -> T {
         let reliable = ProviderOptions::default();
         let options = if self.shop.stage() >= Stage::Closing { &reliable } else { &self.options };
-        let mut dice = self.dice.lock().expect("no holder of this lock panics");
-        let way_max = if dice.percent(options.slow) { options.slow_max } else { USUAL_MAX };
-        Fate {
-            way_there: dice.millis(0..=way_max),
-            way_back: dice.millis(0..=way_max),
-            is_missed: dice.percent(options.missed),
-            is_lost: dice.percent(options.lost),
-            notice_after: dice.millis(0..=options.notice_max),
-            is_bounced: dice.percent(options.bounced),
-        }
+        draw(options, &mut self.dice.lock().expect("no holder of this lock panics"))
     }
-}
 
-impl PaymentProvider for SimProvider {
-    fn charge<'a>(&'a self, charge: Charge<'a>) -> BoxFuture<'a, Result<PaymentOutcome, ChargeError>> {
+    /// Carries a call to the books and its answer back. `work` gives `None` for an error of the provider's own.
+    fn call<'a, T: Send>(&'a self, is_page: bool, work: impl FnOnce() -> Option<T> + Send + 'a) -> Asked<'a, T> {
         Box::pin(async move {
-            let fate = self.draw();
-            // Test cards mean the same as in the sandbox.
-            let outcome = Sandbox.charge(charge).await?;
-            tokio::time::sleep(fate.way_there).await;
-            let Charge { payment, order, amount, .. } = charge;
-            let decided = if fate.is_missed {
-                None
+            let (now, books) = (self.shop.history.trace().now().as_millis(), &self.shop.web.books);
+            let ([there, back], is_down, is_busy, is_missed, is_lost) = self.draw(|options, dice| {
+                let way_max = if dice.percent(options.slow) { options.slow_max } else { USUAL_MAX };
+                let ways = [(); 2].map(|()| dice.millis(0..=way_max));
+                // A page takes several calls, and enough of them have to get through.
+                let lost = if is_page { options.lost / 3 } else { options.lost };
+                let is_down = now % DOWN_EVERY < u128::from(options.pages.down);
+                (ways, is_down, dice.percent(options.pages.busy), dice.percent(options.missed), dice.percent(lost))
+            });
+            let silence = |why: &str| ProviderError::NoAnswer(why.to_owned());
+            if is_down || is_busy {
+                books.count(if is_down { "provider-down" } else { "provider-busy" });
+                return Err(if is_down { silence("it is down") } else { ProviderError::Busy });
+            }
+            tokio::time::sleep(there).await;
+            let answer = if is_missed { None } else { work() };
+            tokio::time::sleep(back).await;
+            answer.filter(|_| !is_lost).ok_or_else(|| silence("the call has failed"))
+        })
+    }
+
+    fn open_page(&self, begin: &Begin) -> Option<Begun> {
+        let (amount, fails) = self.draw(|options, dice| {
+            let Money { amount, currency } = begin.amount;
+            let wrong = [(amount - 1, currency), (amount + 100, currency), (amount, Currency(*b"USD"))];
+            let (amount, currency) =
+                if dice.percent(options.pages.wrong) { *dice.pick(&wrong) } else { (amount, currency) };
+            (Money { amount, currency }, dice.percent(options.pages.spoiled))
+        });
+        let reference = self.shop.web.books.open_page(begin, amount, fails)?;
+        Some(Begun::Away { url: format!("{PAGES}{reference}"), reference })
+    }
+
+    fn make_refund(&self, repay: &Repay) -> Option<Return> {
+        let is_page = !repay.of.reference.is_empty();
+        let course = self.draw(|options, dice| {
+            let (fails, span) = (dice.percent(options.bounced), dice.millis(0..=REFUND_MAX));
+            let outcome = if fails { PaymentOutcome::Failed } else { PaymentOutcome::Succeeded };
+            if is_page && dice.percent(options.pages.spoiled) {
+                Course::Spoiled
+            } else if is_page && dice.percent(options.pages.slow_refunds) {
+                *dice.pick(&[Course::Hangs(span, outcome), Course::Bounces(span)])
+            } else if fails {
+                Course::Fails
             } else {
-                self.shop.web.books.decide(Charged { payment, order, amount, outcome }, fate.notice_after)
-            };
-            tokio::time::sleep(fate.way_back).await;
-            decided.filter(|_| !fate.is_lost).ok_or(ChargeError::NoAnswer)
-        })
-    }
-
-    fn status(&self, payment: PaymentId) -> BoxFuture<'_, Result<Option<PaymentOutcome>, ChargeError>> {
-        Box::pin(async move {
-            let fate = self.draw();
-            tokio::time::sleep(fate.way_there).await;
-            let outcome = self.shop.web.books.outcome_of(payment);
-            tokio::time::sleep(fate.way_back).await;
-            if fate.is_lost || fate.is_missed { Err(ChargeError::NoAnswer) } else { Ok(outcome) }
-        })
-    }
-
-    fn refund<'a>(&'a self, refund: Refund<'a>) -> BoxFuture<'a, Result<PaymentOutcome, RefundError>> {
-        Box::pin(async move {
-            let books = &self.shop.web.books;
-            let Refund { refund, order, amount, .. } = refund;
-            if !books.has_charged(order) {
-                // Buyers without a gateway record their refunds themselves.
-                return Err(RefundError::ByHand);
+                Course::Arrives
             }
-            let fate = self.draw();
-            tokio::time::sleep(fate.way_there).await;
-            let outcome = if fate.is_bounced { PaymentOutcome::Failed } else { PaymentOutcome::Succeeded };
-            let decided = (!fate.is_missed).then(|| books.refund(Refunded { refund, order, amount, outcome }));
-            tokio::time::sleep(fate.way_back).await;
-            decided.filter(|_| !fate.is_lost).ok_or(RefundError::NoAnswer)
+        });
+        // A refund of a card that was charged by its token cannot be looked up, so its key is kept.
+        let keys_for =
+            if is_page { KEYS_FOR + Duration::from_millis(2 * self.options.slow_max) } else { Duration::MAX };
+        self.shop.web.books.refund(repay, course, keys_for)
+    }
+}
+
+impl Provider for SimProvider {
+    fn abilities(&self) -> Abilities {
+        let mut abilities = Abilities::default();
+        (abilities.has_page, abilities.takes_tokens, abilities.refunds) = (true, true, true);
+        abilities
+    }
+
+    fn begin<'a>(&'a self, begin: &'a Begin) -> Asked<'a, Begun> {
+        // Test cards mean the same as in the sandbox.
+        let outcome = match begin.token.as_deref() {
+            None => return self.call(true, || self.open_page(begin)),
+            Some("tok_ok") => PaymentOutcome::Succeeded,
+            Some("tok_declined") => PaymentOutcome::Failed,
+            Some(_) => return Box::pin(async { Err(ProviderError::UnknownCard) }),
+        };
+        let charged = Charged { payment: begin.payment, order: begin.order, amount: begin.amount, outcome };
+        self.call(false, move || {
+            let notice_after = self.draw(|options, dice| dice.millis(0..=options.notice_max));
+            Some(Begun::Over(status_of(self.shop.web.books.decide(charged, notice_after)?, begin.amount)))
         })
     }
 
-    fn can_refund(&self) -> bool {
-        true
-    }
-}
-
-/// Sends the cluster a notice of every charge that was decided, until visitors have finished and no notice is left.
-pub(super) async fn notify(client: &Client, options: &ProviderOptions, shop: &Shop, mut dice: Dice) {
-    let books = &shop.web.books;
-    loop {
-        // Refunds that are due are made once everybody has finished, so all notices must be sent before that.
-        let is_closing = shop.stage() >= Stage::Closing;
-        let due = books.take_due(is_closing);
-        if due.is_empty() && is_closing && shop.web.is_last() && books.close() {
-            return;
+    fn status<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Status> {
+        let books = &self.shop.web.books;
+        if !payment.reference.is_empty() {
+            return self.call(true, || Some(books.page_status(&payment.reference)));
         }
-        futures::future::join_all(due.iter().map(|charged| tell(client, *charged))).await;
-        if !is_closing {
-            for charged in due {
-                if dice.percent(options.again) {
-                    books.add_notice(charged, dice.millis(0..=options.notice_max));
-                }
-            }
+        self.call(false, || {
+            Some(books.outcome_of(payment.id).map_or(Status::Unknown, |it| status_of(it, payment.amount)))
+        })
+    }
+
+    fn cancel<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Cancel> {
+        self.call(true, || Some(self.shop.web.books.cancel_page(&payment.reference)))
+    }
+
+    fn refund<'a>(&'a self, repay: &'a Repay) -> Asked<'a, Return> {
+        if !self.shop.web.books.has_charged(repay.of.order) {
+            // Buyers without a gateway record their refunds themselves.
+            return Box::pin(async { Err(ProviderError::ByHand) });
         }
-        pause().await;
+        self.call(false, || self.make_refund(repay))
+    }
+
+    fn returns<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Vec<Return>> {
+        if payment.reference.is_empty() {
+            return Box::pin(async { Ok(Vec::new()) });
+        }
+        self.call(true, || Some(self.shop.web.books.returns(payment.id)))
+    }
+
+    fn notice(&self, headers: &[(&str, &str)], body: &[u8], _: Timestamp) -> Result<Option<Notice>, BadNotice> {
+        if !headers.contains(&(SIGNATURE, signature_of(body).as_str())) {
+            return Err(BadNotice::Forged);
+        }
+        let text = String::from_utf8_lossy(body);
+        let (of_returns, reference) = text.split_once(' ').ok_or(BadNotice::Malformed)?;
+        Ok(Some(Notice { reference: reference.to_owned(), of_returns: of_returns == "true" }))
     }
 }
 
-async fn tell(client: &Client, charged: Charged) {
-    let Charged { payment, order, amount, outcome } = charged;
-    let notice = ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount });
-    while client.shard(order.group(), notice.clone()).await.is_none() {
-        pause().await;
+fn status_of(outcome: PaymentOutcome, amount: Money) -> Status {
+    match outcome {
+        PaymentOutcome::Succeeded => Status::Paid { amount, charge: String::new() },
+        PaymentOutcome::Failed => Status::Failed,
     }
 }
 
-async fn pause() {
-    tokio::time::sleep(Duration::from_millis(50)).await;
+fn signature_of(body: &[u8]) -> String {
+    hexadecimal(&<[u8; 32]>::from(Sha256::new_with_prefix(ACCOUNT).chain_update(body).finalize()))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::books::Books;
+    use crate::books::{Books, Choice};
     use crate::history::History;
     use crate::trace::Trace;
     use crate::visits::Event;
-    use vestibule_engine::{Currency, GroupId, Money, OrderId};
+    use vestibule_engine::{GroupId, OrderId, PaymentId};
+    use vestibule_payments::ReturnState;
 
     const ORDER: OrderId = OrderId::new(GroupId(1), 1);
     const AMOUNT: Money = Money { amount: 2_500, currency: Currency(*b"EUR") };
@@ -174,8 +225,28 @@ mod tests {
         SimProvider::new(options, shop.clone(), Dice::new(1, name))
     }
 
-    fn charge(card: &str) -> Charge<'_> {
-        Charge { payment: PaymentId(7), order: ORDER, amount: AMOUNT, card }
+    fn begin(token: Option<&str>) -> Begin {
+        let (title, email, return_url, notice_url) = Default::default();
+        let (payment, begun_at, token) = (PaymentId(7), Timestamp(1), token.map(str::to_owned));
+        Begin { order: ORDER, payment, begun_at, amount: AMOUNT, token, title, email, return_url, notice_url }
+    }
+
+    fn payment(reference: &str) -> Payment {
+        Payment {
+            order: ORDER,
+            id: PaymentId(7),
+            amount: AMOUNT,
+            reference: reference.to_owned(),
+            charge: String::new(),
+        }
+    }
+
+    fn repay(id: u64, reference: &str) -> Repay {
+        Repay { id: PaymentId(id), amount: AMOUNT, of: payment(reference), payments: Vec::new() }
+    }
+
+    fn paid() -> Result<Begun, ProviderError> {
+        Ok(Begun::Over(status_of(PaymentOutcome::Succeeded, AMOUNT)))
     }
 
     #[tokio::test(start_paused = true)]
@@ -183,18 +254,14 @@ mod tests {
         let shop = shop();
         let books = &shop.web.books;
         let (one, other) = (provider(&shop, ProviderOptions::default(), "1"), provider(&shop, Default::default(), "2"));
-        assert_eq!(one.charge(charge("tok_ok")).await, Ok(PaymentOutcome::Succeeded));
+        assert_eq!(one.begin(&begin(Some("tok_ok"))).await, paid());
         drop(one);
-        assert_eq!(other.charge(charge("tok_ok")).await, Ok(PaymentOutcome::Succeeded));
-        assert_eq!(
-            other.charge(charge("tok_declined")).await,
-            Ok(PaymentOutcome::Succeeded),
-            "it gives the first answer"
-        );
+        assert_eq!(other.begin(&begin(Some("tok_ok"))).await, paid());
+        assert_eq!(other.begin(&begin(Some("tok_declined"))).await, paid(), "it gives the first answer");
         assert_eq!(seen(books).len(), 1);
         assert_eq!(books.take_due(true).len(), 1, "it is told once");
-        let more = Charge { amount: Money { amount: 1, ..AMOUNT }, ..charge("tok_ok") };
-        assert_eq!(other.charge(more).await, Ok(PaymentOutcome::Succeeded));
+        let more = Begin { amount: Money { amount: 1, ..AMOUNT }, ..begin(Some("tok_ok")) };
+        other.begin(&more).await.expect("it answers");
         assert_eq!(seen(books).len(), 2, "another sum under the same id is shown");
         assert_eq!(books.take_due(true), [], "but is not taken");
     }
@@ -204,13 +271,16 @@ mod tests {
         let shop = shop();
         let bounced = ProviderOptions { bounced: 100, ..Default::default() };
         let (one, other) = (provider(&shop, bounced, "1"), provider(&shop, Default::default(), "2"));
-        let refund = |refund| Refund { refund: PaymentId(refund), order: ORDER, amount: AMOUNT, payments: &[] };
-        assert_eq!(one.refund(refund(8)).await, Err(RefundError::ByHand), "nothing was taken");
-        one.charge(charge("tok_ok")).await.expect("it pays");
-        assert_eq!(one.refund(refund(8)).await, Ok(PaymentOutcome::Failed));
-        assert_eq!(other.refund(refund(8)).await, Ok(PaymentOutcome::Failed), "it gives the first answer");
-        assert_eq!(one.refund(refund(9)).await, Ok(PaymentOutcome::Succeeded), "one fails, no more");
-        assert_eq!(other.refund(refund(9)).await, Ok(PaymentOutcome::Succeeded));
+        assert_eq!(one.refund(&repay(8, "")).await.map(|it| it.state), Err(ProviderError::ByHand), "nothing was taken");
+        one.begin(&begin(Some("tok_ok"))).await.expect("it pays");
+        assert_eq!(one.refund(&repay(8, "")).await.map(|it| it.state), Ok(ReturnState::Failed));
+        assert_eq!(
+            other.refund(&repay(8, "")).await.map(|it| it.state),
+            Ok(ReturnState::Failed),
+            "it gives the first answer"
+        );
+        assert_eq!(one.refund(&repay(9, "")).await.map(|it| it.state), Ok(ReturnState::Done), "one fails, no more");
+        assert_eq!(other.refund(&repay(9, "")).await.map(|it| it.state), Ok(ReturnState::Done));
         let refunds = shop.web.visits.since(0).into_iter().filter(|event| matches!(event, Event::Refunded(_)));
         assert_eq!(refunds.count(), 2);
     }
@@ -219,9 +289,9 @@ mod tests {
     async fn cards_mean_what_they_mean_in_the_sandbox() {
         let shop = shop();
         let provider = provider(&shop, ProviderOptions::default(), "1");
-        assert_eq!(provider.charge(charge("tok_other")).await, Err(ChargeError::UnknownCard));
+        assert_eq!(provider.begin(&begin(Some("tok_other"))).await, Err(ProviderError::UnknownCard));
         assert_eq!(seen(&shop.web.books), []);
-        assert_eq!(provider.charge(charge("tok_declined")).await, Ok(PaymentOutcome::Failed));
+        assert_eq!(provider.begin(&begin(Some("tok_declined"))).await, Ok(Begun::Over(Status::Failed)));
     }
 
     #[tokio::test(start_paused = true)]
@@ -229,16 +299,16 @@ mod tests {
         let shop = shop();
         let books = &shop.web.books;
         let missed = provider(&shop, ProviderOptions { missed: 100, ..Default::default() }, "1");
-        assert_eq!(missed.charge(charge("tok_ok")).await, Err(ChargeError::NoAnswer));
+        missed.begin(&begin(Some("tok_ok"))).await.expect_err("there is no answer");
         assert_eq!(seen(books), []);
         let lost = provider(&shop, ProviderOptions { lost: 100, ..Default::default() }, "2");
-        assert_eq!(lost.charge(charge("tok_ok")).await, Err(ChargeError::NoAnswer));
+        lost.begin(&begin(Some("tok_ok"))).await.expect_err("there is no answer");
         assert_eq!(seen(books).len(), 1);
         assert!(!books.close(), "it has to be told");
         assert_eq!(books.take_due(true), seen(books));
         assert!(books.close());
-        let other = Charge { payment: PaymentId(8), ..charge("tok_ok") };
-        assert_eq!(missed.charge(other).await, Err(ChargeError::NoAnswer));
+        let other = Begin { payment: PaymentId(8), ..begin(Some("tok_ok")) };
+        provider(&shop, ProviderOptions::default(), "3").begin(&other).await.expect_err("the books are closed");
         assert_eq!(seen(books).len(), 1, "nothing is taken any more");
     }
 
@@ -247,10 +317,40 @@ mod tests {
         let shop = shop();
         let bad = ProviderOptions { lost: 100, missed: 100, slow: 100, slow_max: 12_000, ..Default::default() };
         let provider = provider(&shop, bad, "1");
-        assert_eq!(provider.charge(charge("tok_ok")).await, Err(ChargeError::NoAnswer));
+        provider.begin(&begin(Some("tok_ok"))).await.expect_err("there is no answer");
         shop.set_stage(Stage::Closing);
         let asked = tokio::time::Instant::now();
-        assert_eq!(provider.charge(charge("tok_ok")).await, Ok(PaymentOutcome::Succeeded));
+        assert_eq!(provider.begin(&begin(Some("tok_ok"))).await, paid());
         assert!(asked.elapsed() <= Duration::from_millis(2 * USUAL_MAX), "{:?}", asked.elapsed());
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_page_is_either_paid_or_ended() {
+        for (choice, cancel, charges) in [(None, Cancel::Canceled, 0), (Some(Choice::LastMoment), Cancel::TooLate, 1)] {
+            let shop = shop();
+            let (books, provider) = (&shop.web.books, provider(&shop, ProviderOptions::default(), "1"));
+            assert_eq!(provider.begin(&begin(None)).await, provider.begin(&begin(None)).await, "one key, one page");
+            choice.into_iter().for_each(|choice| books.choose("page-1", choice));
+            assert_eq!(provider.cancel(&payment("page-1")).await, Ok(cancel));
+            books.choose("page-1", Choice::Now(PaymentOutcome::Succeeded));
+            assert_eq!(seen(books).len(), charges);
+        }
+    }
+
+    #[test]
+    fn an_error_is_stored_under_its_key() {
+        let books = shop().web.books;
+        assert_eq!(books.open_page(&begin(None), AMOUNT, true), None);
+        assert_eq!(books.open_page(&begin(None), AMOUNT, false), None);
+        assert!(books.open_page(&Begin { begun_at: Timestamp(2), ..begin(None) }, AMOUNT, false).is_some());
+    }
+
+    #[test]
+    fn a_refund_whose_key_is_forgotten_is_made_again() {
+        let books = shop().web.books;
+        for (keys_for, made) in [(Duration::MAX, 1), (Duration::MAX, 1), (Duration::ZERO, 2)] {
+            books.refund(&repay(8, "page-1"), Course::Arrives, keys_for);
+            assert_eq!(books.returns(PaymentId(7)).len(), made);
+        }
     }
 }

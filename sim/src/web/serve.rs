@@ -1,7 +1,7 @@
 //! A gateway's process: what `vestibule gateway` runs, over simulated seams.
 
 use super::net::HttpListener;
-use super::provider::SimProvider;
+use super::provider::{ACCOUNT, SimProvider};
 use super::recorder::Recorder;
 use crate::clock::{SimClock, SimIds};
 use crate::dice::Dice;
@@ -15,6 +15,8 @@ use std::time::Duration;
 use vestibule_client::Token;
 use vestibule_cluster::Cluster;
 use vestibule_gateway::{Gateway, serve};
+use vestibule_payments::Accounts;
+use vestibule_payments::direct::NoPayments;
 
 /// Serves HTTP until the machine is taken down, or until `stop` is done and requests under way are answered.
 pub async fn run(
@@ -34,7 +36,10 @@ pub async fn run(
     let luck = Dice::new(options.seed, &format!("charges of {name} in life {life}"));
     let payments = SimProvider::new(options.web.provider.clone(), shop.clone(), luck);
     let config = options.web.gateway.clone();
-    let gateway = Gateway::with_payments(config, Arc::new(cluster), Arc::new(clock), Arc::new(ids), Arc::new(payments));
+    let gateway =
+        Gateway::with_payments(config, Arc::new(cluster), Arc::new(clock), Arc::new(ids), Arc::new(NoPayments))
+            .with_accounts(Accounts::only(ACCOUNT, Arc::new(payments)))
+            .expect("requests leave a provider enough time");
     let listener = HttpListener::bind(trace.clone()).await.expect("nobody else listens there");
     let _here = shop.web.enter(number);
     let making_token = make_token(gateway.clone(), shop.web.clone(), shop.clone());

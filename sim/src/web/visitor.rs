@@ -1,6 +1,8 @@
 //! Buyers who come over HTTP: they stand in line, look at seats, hold, order and pay as people do, repeat requests that
 //! got no answer, and now and then try what is not allowed.
 
+mod away;
+
 use super::browser::{Browser, Reading, Way};
 use crate::options::Options;
 use crate::visits::{Deed, HoldSeen, Said};
@@ -277,6 +279,7 @@ impl Visitor<'_> {
         };
         self.browser.pause(0..=400).await;
         match self.browser.dice.within(0..=99) {
+            _ if self.percent(self.options.web.provider.pages.used) => self.pay_away(access, order.order).await,
             0..=39 => self.pay(access, order.order, "tok_ok").await,
             40..=54 => self.pay_twice(access, order.order).await,
             55..=59 => {
@@ -339,8 +342,9 @@ impl Visitor<'_> {
 
     /// Tells the organiser about an order that was paid. Returns whether it was.
     fn note_paid(&self, said: &Said) -> bool {
-        let Said::Payment(_, vestibule_client::PaymentStatus::Succeeded, seen) = said else { return false };
-        let is_sold = seen.state == vestibule_client::OrderState::Completed;
+        let (Said::Payment(_, status, seen) | Said::Page(_, status, seen)) = said else { return false };
+        let is_sold = *status == vestibule_client::PaymentStatus::Succeeded
+            && seen.state == vestibule_client::OrderState::Completed;
         if is_sold {
             self.browser.web.note_sold(seen.order);
         }

@@ -145,7 +145,8 @@ impl Buyer {
         };
         self.think().await;
         match self.dice.within(0..=99) {
-            0..=59 => self.pay(&order, order.total, PaymentOutcome::Succeeded).await,
+            0..=11 => self.pay_by_transfer(&order).await,
+            12..=59 => self.pay(&order, order.total, PaymentOutcome::Succeeded).await,
             60..=67 => {
                 // Late: the order may have expired meanwhile.
                 tokio::time::sleep(options.payment_ttl).await;

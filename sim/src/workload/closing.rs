@@ -25,6 +25,12 @@ pub async fn close(client: Client, shop: Shop, mut dice: Dice) {
     for group in groups {
         for counter in 1.. {
             let id = OrderId::new(group, counter);
+            // No notice may have told of a page that was paid. Then a gateway has to ask.
+            for payment in shop.web.books.paid_pages(id) {
+                while is_under_way(&client, id, payment).await {
+                    pause().await;
+                }
+            }
             let Some(mut order) = order(&client, id).await else { break };
             if shop.web.was_charged(id) {
                 while !due(&order).is_empty() {
@@ -60,6 +66,13 @@ pub(super) async fn order(client: &Client, id: OrderId) -> Option<Box<OrderView>
             _ => pause().await,
         }
     }
+}
+
+/// Whether this payment may still be under way.
+async fn is_under_way(client: &Client, id: OrderId, payment: PaymentId) -> bool {
+    let query = ShardQuery::PaymentsUnderWay { after: Some(OrderId::new(id.group(), id.counter() - 1)), limit: 1 };
+    let Some(ShardAnswer::PaymentsUnderWay(page)) = client.read(id.group(), query, true).await else { return true };
+    page.iter().any(|money| money.payment.is_some_and(|(begun, _)| begun == payment))
 }
 
 async fn pause() {

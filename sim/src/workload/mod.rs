@@ -15,6 +15,7 @@ mod organiser;
 mod registrar;
 mod shop;
 mod storm;
+mod transfers;
 
 pub use crate::options::market::{Market, Opening};
 pub use buyers::buy;

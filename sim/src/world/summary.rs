@@ -62,7 +62,7 @@ pub struct Summary {
     /// What groups had forgotten: requests that were then done again, and events that were dropped by the end of the
     /// run.
     pub forgotten: BTreeMap<&'static str, u64>,
-    /// How many notices of the payment provider came again, and how many came too late.
+    /// How often each rare case of payments came.
     pub webhooks: BTreeMap<&'static str, u64>,
     /// Counts of an upgrade in mid-sale, see [`Upgrades::counts`](crate::upgrade::Upgrades::counts).
     pub upgrades: BTreeMap<&'static str, u64>,

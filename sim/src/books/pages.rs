@@ -1,0 +1,137 @@
+//! Payments on the provider's page.
+//!
+//! ```text
+//!   Open ──▶ Pending ──▶ Paid, Failed
+//!     └────────────────▶ Paid, Failed, Expired
+//! ```
+
+use super::{Books, Inner};
+use crate::names::PROVIDER;
+use crate::visits::Charged;
+use std::time::Duration;
+use vestibule_engine::{Money, OrderId, PaymentId, PaymentOutcome};
+use vestibule_payments::{Begin, Cancel, Notice, Status};
+
+/// What a buyer does on the page.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Choice {
+    /// Pays, or is declined.
+    Now(PaymentOutcome),
+    /// The bank answers so, this much later.
+    Later(PaymentOutcome, Duration),
+    /// Pays just before a gateway ends the payment.
+    LastMoment,
+}
+
+pub(super) struct Page {
+    /// What it takes when it is paid. That may not be what was asked for.
+    charge: Charged,
+    is_wrong: bool,
+    status: Status,
+    /// When the bank answers, and how.
+    bank: Option<(Duration, PaymentOutcome)>,
+    pays_at_cancel: bool,
+}
+
+impl Page {
+    pub(super) fn waits_for_bank(&self) -> bool {
+        self.bank.is_some()
+    }
+}
+
+/// What the provider calls the money that a page took.
+pub(super) fn charge_of(reference: &str) -> String {
+    format!("charge-of-{reference}")
+}
+
+impl Books {
+    /// Makes a page that takes this amount, and gives its reference. `None` is an error. A key that is known gets its first
+    /// answer again, an error too.
+    pub(crate) fn open_page(&self, begin: &Begin, amount: Money, fails: bool) -> Option<String> {
+        let (mut inner, key) = (self.lock(), (begin.payment, begin.begun_at));
+        if let Some(known) = inner.page_keys.get(&key) {
+            return known.clone();
+        }
+        let made = (!fails).then(|| format!("page-{}", inner.pages.len() + 1));
+        inner.page_keys.insert(key, made.clone());
+        inner.count(if fails { "stored-error" } else { "page" });
+        let reference = made?;
+        self.trace.note(PROVIDER, format!("{} of {} is {reference}", begin.payment, begin.order));
+        let charge = Charged { payment: begin.payment, order: begin.order, amount, outcome: PaymentOutcome::Succeeded };
+        let is_wrong = amount != begin.amount;
+        let page = Page { charge, is_wrong, status: Status::Open, bank: None, pays_at_cancel: false };
+        inner.pages.insert(reference.clone(), page);
+        Some(reference)
+    }
+
+    /// A buyer is on a page. If it can no longer be paid, nothing happens.
+    pub(crate) fn choose(&self, reference: &str, choice: Choice) {
+        let mut inner = self.lock();
+        let page = inner.pages.get_mut(reference).expect("buyers are sent only to pages that the provider has made");
+        if page.status != Status::Open {
+            return inner.count("page-was-over");
+        }
+        match choice {
+            Choice::Now(outcome) => self.settle(&mut inner, reference, outcome),
+            Choice::Later(outcome, after) => {
+                (page.status, page.bank) = (Status::Pending, Some((self.trace.now() + after, outcome)));
+                inner.count("page-pending");
+                inner.news.push(Notice { reference: reference.to_owned(), of_returns: false });
+            }
+            Choice::LastMoment => page.pays_at_cancel = true,
+        }
+    }
+
+    pub(crate) fn page_status(&self, reference: &str) -> Status {
+        self.lock().pages.get(reference).map_or(Status::Unknown, |page| page.status.clone())
+    }
+
+    /// Ends a page, if it is still open.
+    pub(crate) fn cancel_page(&self, reference: &str) -> Cancel {
+        let mut inner = self.lock();
+        let is_closed = inner.is_closed;
+        let Some(page) = inner.pages.get_mut(reference).filter(|page| page.status == Status::Open) else {
+            return Cancel::TooLate;
+        };
+        if page.pays_at_cancel && !is_closed {
+            inner.count("cancel-too-late");
+            self.settle(&mut inner, reference, PaymentOutcome::Succeeded);
+            return Cancel::TooLate;
+        }
+        page.status = Status::Expired;
+        self.trace.note(PROVIDER, format!("{reference} is ended"));
+        inner.count("page-ended");
+        inner.news.push(Notice { reference: reference.to_owned(), of_returns: false });
+        Cancel::Canceled
+    }
+
+    /// The payments of an order that took money on a page.
+    pub(crate) fn paid_pages(&self, order: OrderId) -> Vec<PaymentId> {
+        let is_it = |page: &&Page| page.charge.order == order && matches!(page.status, Status::Paid { .. });
+        self.lock().pages.values().filter(is_it).map(|page| page.charge.payment).collect()
+    }
+
+    /// Lets the banks answer that are due by then.
+    pub(super) fn hear_banks(&self, inner: &mut Inner, until: Duration) {
+        let due = inner.pages.iter_mut().filter_map(|(reference, page)| {
+            page.bank.take_if(|(at, _)| *at <= until).map(|(_, outcome)| (reference.clone(), outcome))
+        });
+        for (reference, outcome) in due.collect::<Vec<_>>() {
+            self.settle(inner, &reference, outcome);
+        }
+    }
+
+    fn settle(&self, inner: &mut Inner, reference: &str, outcome: PaymentOutcome) {
+        let page = inner.pages.get_mut(reference).expect("the caller has found it");
+        let (charged, what) =
+            (Charged { outcome, ..page.charge }, if page.is_wrong { "page-wrong-sum" } else { "page-paid" });
+        page.status = match outcome {
+            PaymentOutcome::Succeeded => Status::Paid { amount: charged.amount, charge: charge_of(reference) },
+            PaymentOutcome::Failed => Status::Failed,
+        };
+        inner.count(if outcome == PaymentOutcome::Succeeded { what } else { "page-declined" });
+        inner.charges.insert(charged.payment, charged);
+        inner.news.push(Notice { reference: reference.to_owned(), of_returns: false });
+        self.visits.note_charge(PROVIDER, charged);
+    }
+}

@@ -1,0 +1,129 @@
+//! The provider's refunds. It pays whatever it is asked for, so that checkers see a refund too many.
+
+use super::pages::charge_of;
+use super::{Books, Inner};
+use crate::names::PROVIDER;
+use crate::visits::Refunded;
+use std::time::Duration;
+use vestibule_engine::{PaymentId, PaymentOutcome};
+use vestibule_payments::{Cause, Notice, Repay, Return, ReturnState};
+
+/// What becomes of a new refund.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Course {
+    Arrives,
+    Fails,
+    /// It is pending for so long, and then ends so.
+    Hangs(Duration, PaymentOutcome),
+    /// It arrives, and comes back this much later.
+    Bounces(Duration),
+    /// The call fails, and so does every other under its key until that is forgotten.
+    Spoiled,
+}
+
+pub(super) struct Refund {
+    asked: Refunded,
+    /// The page whose money goes back. Empty for a card that was charged by its token.
+    page: String,
+    made_at: Duration,
+    state: ReturnState,
+    /// When its state changes, and to what.
+    next: Option<(Duration, ReturnState)>,
+}
+
+impl Refund {
+    pub(super) fn will_change(&self) -> bool {
+        self.next.is_some()
+    }
+
+    fn told(&self, number: usize) -> Return {
+        let reference = if self.page.is_empty() { String::new() } else { format!("refund-{number}") };
+        Return { reference, cause: Cause::Refund(self.asked.refund), amount: self.asked.amount, state: self.state }
+    }
+
+    /// What checkers are shown, unless it is pending.
+    fn decided(&self) -> Option<Refunded> {
+        match self.state {
+            ReturnState::Pending => None,
+            ReturnState::Done => Some(self.asked),
+            ReturnState::Failed => Some(Refunded { outcome: PaymentOutcome::Failed, ..self.asked }),
+        }
+    }
+}
+
+impl Books {
+    /// Makes a refund. `None` is an error. A key that is younger than `keys_for` moves no more money, and another amount
+    /// under it is noted in `visits`. At most one refund of an order fails or bounces.
+    pub(crate) fn refund(&self, repay: &Repay, mut course: Course, keys_for: Duration) -> Option<Return> {
+        let (mut inner, now) = (self.lock(), self.trace.now());
+        let (page, order) = (repay.of.reference.clone(), repay.of.order);
+        let of = (!page.is_empty()).then_some(repay.of.id);
+        let asked = Refunded { refund: repay.id, order, of, amount: repay.amount, outcome: PaymentOutcome::Succeeded };
+        let is_known = |it: &Refund| it.asked.refund == repay.id && now - it.made_at < keys_for;
+        if let Some(number) = inner.refunds.iter().position(is_known) {
+            let known = &inner.refunds[number];
+            if known.asked != asked {
+                self.visits.note_refund(PROVIDER, asked);
+            }
+            return Some(known.told(number));
+        }
+        if course == Course::Spoiled && !inner.spoiled.contains_key(&repay.id) {
+            inner.spoiled.insert(repay.id, now);
+            inner.count("stored-error");
+        }
+        if !inner.is_closed && inner.spoiled.get(&repay.id).is_some_and(|at| now - *at < keys_for) {
+            return None;
+        }
+        let fails = matches!(course, Course::Fails | Course::Bounces(_) | Course::Hangs(_, PaymentOutcome::Failed));
+        if fails && !inner.failed.insert(order) {
+            course = Course::Arrives;
+        }
+        let (state, next) = match course {
+            Course::Arrives | Course::Spoiled => (ReturnState::Done, None),
+            Course::Fails => (ReturnState::Failed, None),
+            Course::Hangs(span, PaymentOutcome::Succeeded) => {
+                (ReturnState::Pending, Some((now + span, ReturnState::Done)))
+            }
+            Course::Hangs(span, PaymentOutcome::Failed) => {
+                (ReturnState::Pending, Some((now + span, ReturnState::Failed)))
+            }
+            Course::Bounces(span) => (ReturnState::Done, Some((now + span, ReturnState::Failed))),
+        };
+        if next.is_some() {
+            inner.count(if state == ReturnState::Pending { "refund-hangs" } else { "refund-bounces" });
+        }
+        let number = inner.refunds.len();
+        inner.refunds.push(Refund { asked, page, made_at: now, state, next });
+        self.publish(&mut inner, number);
+        Some(inner.refunds[number].told(number))
+    }
+
+    /// The refunds of a payment on a page.
+    pub(crate) fn returns(&self, payment: PaymentId) -> Vec<Return> {
+        let inner = self.lock();
+        let all = inner.refunds.iter().enumerate().filter(|(_, refund)| refund.asked.of == Some(payment));
+        all.map(|(number, refund)| refund.told(number)).collect()
+    }
+
+    /// Lets the refunds end or bounce that are due by then.
+    pub(super) fn move_refunds(&self, inner: &mut Inner, until: Duration) {
+        for number in 0..inner.refunds.len() {
+            let refund = &mut inner.refunds[number];
+            if let Some((_, state)) = refund.next.take_if(|(at, _)| *at <= until) {
+                refund.state = state;
+                self.publish(inner, number);
+            }
+        }
+    }
+
+    fn publish(&self, inner: &mut Inner, number: usize) {
+        let refund = &inner.refunds[number];
+        match refund.decided() {
+            Some(decided) => self.visits.note_refund(PROVIDER, decided),
+            None => self.trace.note(PROVIDER, format!("{} of {} is pending", refund.asked.refund, refund.asked.order)),
+        }
+        if !refund.page.is_empty() {
+            inner.news.push(Notice { reference: charge_of(&refund.page), of_returns: true });
+        }
+    }
+}

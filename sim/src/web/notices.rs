@@ -1,0 +1,111 @@
+//! What the payment provider sends by itself. Notices about its pages go to gateways over HTTP: late, twice, out of order,
+//! never, or forged. One that is sent is repeated until a gateway takes it.
+//!
+//! A card that is charged by its token has no reference for a notice to name. Its outcome goes straight to the cluster,
+//! since a group at level 1 does not know that a charge is under way.
+
+use super::browser::Browser;
+use super::by_hand::Request;
+use super::provider::{ACCOUNT, ProviderOptions, SIGNATURE, signed};
+use crate::dice::Dice;
+use crate::visits::{Charged, Deed, Said};
+use crate::workload::{Client, Shop, Stage};
+use futures::future::join_all;
+use std::time::Duration;
+use tokio::time::Instant;
+use vestibule_engine::{RecordPayment, ShardCommand};
+use vestibule_payments::Notice;
+
+/// The most notices that are under way over HTTP at once.
+const AT_ONCE: usize = 4;
+
+/// A notice that has yet to be taken.
+struct Letter {
+    at: Instant,
+    notice: Notice,
+    is_forged: bool,
+}
+
+/// Sends notices until visitors have finished and none is left.
+pub(super) async fn notify(browser: Browser, client: &Client, options: &ProviderOptions, shop: &Shop, dice: Dice) {
+    tokio::join!(post_all(browser, options, shop), tell_all(client, options, shop, dice));
+}
+
+async fn post_all(mut browser: Browser, options: &ProviderOptions, shop: &Shop) {
+    let (books, mut letters) = (&shop.web.books, Vec::new());
+    loop {
+        let is_closing = shop.stage() >= Stage::Closing;
+        for notice in books.take_news(is_closing) {
+            letters.extend(plan(notice, options, shop, &mut browser.dice));
+        }
+        // Refunds that are due are made once everybody has finished, so all notices must be sent before that.
+        if letters.is_empty() && is_closing && shop.web.is_last() && books.close() {
+            return;
+        }
+        let now = Instant::now();
+        let due = letters.extract_if(.., |letter: &mut Letter| is_closing || letter.at <= now).take(AT_ONCE);
+        let due: Vec<_> = due.map(|letter| (letter, browser.some_gateway())).collect();
+        let said = join_all(due.iter().map(|(letter, gateway)| post(&browser, *gateway, letter))).await;
+        for ((letter, _), said) in due.into_iter().zip(said) {
+            if said != Said::Done && !letter.is_forged {
+                letters.push(Letter { at: Instant::now() + browser.dice.millis(200..=2_000), ..letter });
+            }
+        }
+        pause().await;
+    }
+}
+
+/// When and how often something new is told. Each letter has a delay of its own, so they overtake each other.
+fn plan(notice: Notice, options: &ProviderOptions, shop: &Shop, dice: &mut Dice) -> Vec<Letter> {
+    // Only a notice tells of a bounce, and gateways ask about a pending refund only after minutes.
+    let is_dropped = !notice.of_returns && dice.percent(options.pages.never);
+    let wanted = [
+        (!is_dropped, false, "notice"),
+        (!is_dropped && dice.percent(options.again), false, "notice-twice"),
+        (dice.percent(options.pages.forged), true, "notice-forged"),
+    ];
+    if is_dropped {
+        shop.web.books.count("notice-never");
+    }
+    let letter = |(_, is_forged, what)| {
+        shop.web.books.count(what);
+        Letter { at: Instant::now() + dice.millis(0..=options.notice_max), notice: notice.clone(), is_forged }
+    };
+    wanted.into_iter().filter(|(is_wanted, ..)| *is_wanted).map(letter).collect()
+}
+
+async fn post(browser: &Browser, gateway: usize, letter: &Letter) -> Said {
+    let (body, signature) = signed(&letter.notice);
+    let signature = if letter.is_forged { "0".repeat(signature.len()) } else { signature };
+    let (path, headers) = (format!("/webhooks/payments/{ACCOUNT}"), vec![(SIGNATURE, signature)]);
+    let deed = Deed::Notify { reference: letter.notice.reference.clone(), is_forged: letter.is_forged };
+    browser.send(gateway, None, deed, Request { method: "POST", path, headers, body }, |_| Some(Said::Done)).await
+}
+
+/// Tells the cluster of every card that was charged by its token.
+async fn tell_all(client: &Client, options: &ProviderOptions, shop: &Shop, mut dice: Dice) {
+    let books = &shop.web.books;
+    while !books.is_closed() {
+        let is_closing = shop.stage() >= Stage::Closing;
+        let due = books.take_due(is_closing);
+        join_all(due.iter().map(|charged| tell(client, *charged))).await;
+        for charged in due {
+            if !is_closing && dice.percent(options.again) {
+                books.add_notice(charged, dice.millis(0..=options.notice_max));
+            }
+        }
+        pause().await;
+    }
+}
+
+async fn tell(client: &Client, charged: Charged) {
+    let Charged { payment, order, amount, outcome } = charged;
+    let notice = ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount });
+    while client.shard(order.group(), notice.clone()).await.is_none() {
+        pause().await;
+    }
+}
+
+async fn pause() {
+    tokio::time::sleep(Duration::from_millis(50)).await;
+}

@@ -1,0 +1,116 @@
+//! Visitors who pay on the provider's page.
+
+use super::Visitor;
+use crate::books::Choice;
+use crate::visits::{Deed, ON_PAGE, Said};
+use crate::web::browser::Way;
+use crate::web::by_hand::Request;
+use crate::web::provider::PAGES;
+use serde_json::{Value, json};
+use vestibule_client::{IdempotencyKey, PaymentStatus, Token};
+use vestibule_engine::OrderId;
+use vestibule_engine::PaymentOutcome::{Failed, Succeeded};
+
+/// How often a visitor asks before giving up.
+const TRIES_MAX: usize = 3;
+
+/// A browser's tab that was sent to the provider.
+struct Tab {
+    key: IdempotencyKey,
+    /// The reference of the page.
+    page: String,
+}
+
+impl Visitor<'_> {
+    /// Goes to the provider's page, does one of many things there, and may come back.
+    pub(super) async fn pay_away(&mut self, access: &Token, order: OrderId) {
+        let Some(tab) = self.open_tab(access, order).await else {
+            // A group at an older level has no pages.
+            return self.pay(access, order, "tok_ok").await;
+        };
+        let (books, paid) = (&self.shop.web.books, Choice::Now(Succeeded));
+        self.browser.pause(0..=400).await;
+        match self.browser.dice.within(0..=99) {
+            0..=29 => books.choose(&tab.page, paid),
+            30..=39 => {
+                books.choose(&tab.page, Choice::Now(Failed));
+                if let Some(again) = self.open_tab(access, order).await {
+                    books.choose(&again.page, paid);
+                }
+            }
+            40..=54 => {
+                let outcome = if self.percent(75) { Succeeded } else { Failed };
+                books.choose(&tab.page, Choice::Later(outcome, self.browser.dice.millis(0..=8_000)));
+                if self.percent(30) {
+                    // They do not want to wait for the bank.
+                    self.pay_once(access, order, "tok_ok").await;
+                }
+            }
+            55..=61 => {
+                self.look_away(self.options.payment_ttl).await;
+                books.choose(&tab.page, paid);
+            }
+            62..=73 => {
+                books.choose(&tab.page, Choice::LastMoment);
+                self.cancel(access, order).await;
+                books.choose(&tab.page, paid);
+            }
+            74..=83 => {
+                // A second tab pays with a token, before the page is paid or just when it is.
+                if self.percent(50) {
+                    books.choose(&tab.page, Choice::LastMoment);
+                }
+                self.pay_once(access, order, "tok_ok").await;
+                books.choose(&tab.page, paid);
+            }
+            84..=89 => {
+                let other = self.open_tab(access, order).await;
+                other.iter().chain([&tab]).for_each(|tab| books.choose(&tab.page, paid));
+            }
+            90..=94 => books.choose(&tab.page, Choice::LastMoment),
+            _ => {}
+        }
+        if self.percent(60) {
+            self.ask_for_page(access, order, &tab.key).await;
+            if self.percent(30) {
+                // The page may have taken a wrong sum, so that the order is still unpaid.
+                self.pay_once(access, order, "tok_ok").await;
+            }
+        }
+    }
+
+    async fn open_tab(&mut self, access: &Token, order: OrderId) -> Option<Tab> {
+        let key = self.browser.client(Way::Any).new_key();
+        self.ask_for_page(access, order, &key).await.map(|page| Tab { key, page })
+    }
+
+    /// Opens a payment, or asks how the one under this key stands. Gives its page, if that can be paid.
+    async fn ask_for_page(&mut self, access: &Token, order: OrderId, key: &IdempotencyKey) -> Option<String> {
+        for _ in 0..TRIES_MAX {
+            let headers = vec![
+                ("authorization", format!("Bearer {}", access.as_str())),
+                ("idempotency-key", key.as_str().to_owned()),
+                ("content-type", "application/json".to_owned()),
+            ];
+            let body = json!({"method": {"type": "card"}}).to_string();
+            let request = Request { method: "POST", path: format!("/orders/{order}/payments"), headers, body };
+            let (gateway, browser, mut page) = (self.browser.some_gateway(), &self.browser, None);
+            let read = |body: &Value| {
+                let payment: vestibule_client::Payment = serde_json::from_value(body.clone()).ok()?;
+                let Said::Payment(id, status, order) = browser.read_payment(&payment)? else { return None };
+                if status == PaymentStatus::RequiresAction {
+                    page = Some(payment.redirect_url?.strip_prefix(PAGES)?.to_owned());
+                }
+                Some(Said::Page(id, status, order))
+            };
+            match browser.send(gateway, Some(key), Deed::Pay(order, ON_PAGE.to_owned()), request, read).await {
+                Said::Unknown(_) => self.browser.pause(10..=300).await,
+                said => {
+                    self.note_paid(&said);
+                    return page;
+                }
+            }
+        }
+        None
+    }
+}

@@ -1,0 +1,61 @@
+//! Buyers who pay by bank transfer: at once or in parts, too little, too much or too late. The house pays back itself.
+
+use super::buyers::Buyer;
+use super::closing::due;
+use vestibule_engine::{
+    AwaitTransfer, BY_TRANSFER, Millis, Money, NoteWithdrawal, OfferTransfer, OrderId, OrderView, Outcome, PaymentId,
+    RecordOwnRefund, RecordTransfer, ShardCommand, SwapMemo, Timestamp, TransactionKind, TransactionState,
+    TransferTerms,
+};
+
+/// The engine takes its own time instead of one that is still to come.
+const NOW: Timestamp = Timestamp(u64::MAX);
+
+impl Buyer {
+    pub(super) async fn pay_by_transfer(&mut self, order: &OrderView) {
+        let (id, group, total) = (order.order, order.order.group(), order.total.amount);
+        // Days are too long for a run, so the show begins soon.
+        let latest = order.pay_by + Millis(self.dice.within(0..=3_000));
+        let terms = self.dice.percent(90).then_some(TransferTerms { days: 1, until: latest + Millis(60_000) });
+        self.client.shard(group, ShardCommand::OfferTransfer(OfferTransfer { showtime: order.showtime, terms })).await;
+        let ask = AwaitTransfer { order: id, user: self.user, latest };
+        let Some(Ok(_)) = self.client.shard(group, ShardCommand::AwaitTransfer(ask)).await else { return };
+        let third = total / 3;
+        let parts = [vec![total], vec![third, total - third], vec![third, total], vec![third], vec![total + 100]];
+        let mut owed = Vec::new();
+        for amount in self.dice.pick(&parts).clone() {
+            let pause_max = if self.dice.percent(20) { 5_000 } else { 300 };
+            tokio::time::sleep(self.dice.millis(0..=pause_max)).await;
+            owed = self.transfer(id, Money { amount, ..order.total }).await;
+        }
+        for amount in owed {
+            let (refund, way, memo) = (PaymentId(self.dice.number()), BY_TRANSFER.to_owned(), String::new());
+            let ask = RecordOwnRefund { order: id, refund, amount, way, at: NOW, memo };
+            self.client.shard(group, ShardCommand::RecordOwnRefund(ask)).await;
+        }
+    }
+
+    /// Books a line of a statement. Gives what the order owes then.
+    async fn transfer(&mut self, order: OrderId, amount: Money) -> Vec<Money> {
+        let (group, payment) = (order.group(), PaymentId(self.dice.number()));
+        let ask = RecordTransfer { order, payment, amount, at: NOW, line: payment.to_string(), memo: String::new() };
+        let booked = self.client.shard(group, ShardCommand::RecordTransfer(ask.clone())).await;
+        if self.dice.percent(30) {
+            // The statement is loaded again.
+            self.client.shard(group, ShardCommand::RecordTransfer(ask)).await;
+        }
+        if self.dice.percent(30) {
+            // Neither a memo nor a dispute changes the order.
+            let ask = SwapMemo { order, id: payment, from: String::new(), to: "Ann Byrne".to_owned() };
+            self.client.shard(group, ShardCommand::SwapMemo(ask)).await;
+            let (id, kind, state) =
+                (PaymentId(self.dice.number()), TransactionKind::Dispute, TransactionState::Pending);
+            let ask = NoteWithdrawal { order, id, of: payment, kind, state, amount, reference: id.to_string() };
+            self.client.shard(group, ShardCommand::NoteWithdrawal(ask)).await;
+        }
+        match booked {
+            Some(Ok(Outcome::Ordered { order })) => due(&order),
+            _ => Vec::new(),
+        }
+    }
+}
