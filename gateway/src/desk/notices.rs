@@ -28,7 +28,7 @@ impl Desk {
         let Notice { reference, of_returns } = notice;
         // The account may take money for something else too.
         let Some((order, id)) = self.find_reference(&reference).await? else { return Ok(()) };
-        if !self.providers.await_turn(order, Prompt::Notice { of_returns }).await {
+        if !self.providers.await_turn(order, Prompt::Notice { payment: id, of_returns }).await {
             return Ok(());
         }
         let (view, patience) = (self.money_of(order).await?, self.config.provider_patience());

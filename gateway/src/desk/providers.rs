@@ -25,7 +25,7 @@ const WARNINGS_APART: Duration = Duration::from_secs(10);
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum Prompt {
     Buyer,
-    Notice { of_returns: bool },
+    Notice { payment: PaymentId, of_returns: bool },
 }
 
 pub(super) struct Providers {
