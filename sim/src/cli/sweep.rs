@@ -65,6 +65,8 @@ const VISITS: &[&str] = &[
     "Hold",
     "Join",
     "Leave",
+    "Notify",
+    "Notify-refused",
     "Order",
     "Organise",
     "Pay",
@@ -74,6 +76,7 @@ const VISITS: &[&str] = &[
     "SeeDraw",
     "SeeHealth",
     "SeeHold",
+    "SeeLedger",
     "SeeLine",
     "SeeOrder",
     "SeeReceipt",
@@ -102,8 +105,18 @@ const COUNTED: [&str; 12] = [
 /// What groups must forget at least once.
 const FORGOTTEN: &[&str] = &["events", "requests-asked-again"];
 
-/// What must happen with payments at least once: see `Webhooks::counts`.
-const WEBHOOKS: &[&str] = &["late", "refund", "refund-failed", "repeated", "second-click", "too-slow"];
+/// What must happen with payments at least once: see `Webhooks::counts` and `Books::counts`.
+const WEBHOOKS: &[&str] = &[
+    "late",
+    "notice-twice",
+    "page-ended",
+    "page-paid",
+    "refund",
+    "refund-failed",
+    "repeated",
+    "second-click",
+    "too-slow",
+];
 
 /// What must happen in upgrades at least once: see `Upgrades::counts`.
 const UPGRADES: &[&str] =

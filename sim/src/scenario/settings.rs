@@ -2,7 +2,7 @@
 
 use crate::options::market::{Market, Opening};
 use crate::options::mix::Mix;
-use crate::options::web::ProviderOptions;
+use crate::options::web::{PageOptions, ProviderOptions};
 use crate::options::{Options, Tuning};
 use crate::plan::Plan;
 use crate::power::EDGES;
@@ -121,12 +121,28 @@ pub(crate) const SETTINGS: &[Setting] = &[
     setting!(
         "provider",
         "reliable",
-        "of payments; `slow`, or `unreliable`: it also loses charges and answers",
+        "of payments; `slow`; `unreliable`: it also loses charges and answers; `devious`: buyers use its page too",
         |plan, value| {
             let slow = ProviderOptions { slow: 100, slow_max: 1_500, ..ProviderOptions::default() };
             let unreliable =
                 ProviderOptions { lost: 30, missed: 20, notice_max: 3_000, again: 30, bounced: 40, ..slow.clone() };
-            let providers = [("reliable", ProviderOptions::default()), ("slow", slow), ("unreliable", unreliable)];
+            let pages = PageOptions {
+                used: 80,
+                wrong: 20,
+                never: 30,
+                forged: 15,
+                spoiled: 5,
+                slow_refunds: 60,
+                busy: 5,
+                down: 1_500,
+            };
+            let devious = ProviderOptions { slow: 15, slow_max: 4_000, missed: 5, pages, ..unreliable.clone() };
+            let providers = [
+                ("reliable", ProviderOptions::default()),
+                ("slow", slow),
+                ("unreliable", unreliable),
+                ("devious", devious),
+            ];
             plan.options.web.provider = choice(value, &providers)?;
         }
     ),
