@@ -4,7 +4,7 @@
 //! value or the [`Fault`](crate::ground::fault::Fault) that it gets. The gateway's own rules stand here once: who may do it,
 //! which group is asked, what is cached. Nothing here knows HTTP: tokens and cookies are made by the face that needs them.
 //!
-//! `state`: the desk itself, with its `standings`, `due_groups`, `providers` and `operators`. `done`: the result of a change.
+//! `state`: the desk itself, with its `standings`, `due_groups`, `provider_state` and `operators`. `done`: the result of a change.
 //!
 //! | For | Modules |
 //! |---|---|
@@ -12,7 +12,7 @@
 //! | organisers who prepare a sale | `sign_in`, `venues`, `events`, `outline`, `drafts`, `overlap`, `selling` |
 //! | organisers while it sells | `steering`, `settings`, `amend`, `about`, `kept_back`, `areas`, `seat_words`, `box_office`, `refunds`, `sales`, `last_names`, `movements`, `demand`, `statements`, `ledger` |
 //! | operators | `cluster`, `reach` |
-//! | nobody who waits | `notices`, `reconciler` with its `schedule`, `polling` and `paying_back`; `presence`, `beacons` |
+//! | nobody who waits | `notices`, calls to `providers`, `reconciler` with its `schedule`, `polling` and `paying_back`; `presence`, `beacons` |
 
 mod about;
 mod accessible;
@@ -47,6 +47,7 @@ mod paying_back;
 mod payments;
 mod polling;
 mod presence;
+mod provider_state;
 mod providers;
 mod reach;
 mod reconciler;

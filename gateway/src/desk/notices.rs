@@ -2,7 +2,7 @@
 //! change nothing.
 
 use super::polling::Aim;
-use super::providers::Prompt;
+use super::provider_state::Prompt;
 use super::state::Desk;
 use crate::ground::fault::Fault;
 use futures::stream::{self, StreamExt};

@@ -2,7 +2,8 @@
 //! here, so their order and number do not matter.
 
 use super::orders::OrderHere;
-use super::providers::{Prompt, payment_of};
+use super::provider_state::Prompt;
+use super::providers::payment_of;
 use super::state::Desk;
 use crate::ground::config::PROVIDER_CALL_MAX;
 use crate::ground::fault::Fault;

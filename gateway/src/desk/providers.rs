@@ -2,72 +2,12 @@
 
 use super::state::Desk;
 use crate::ground::fault::{Fault, no_such_order};
-use lru::LruCache;
-use parking_lot::{Mutex, RwLock};
-use std::num::NonZeroUsize;
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::time::Instant;
 use vestibule_engine::{
     MoneyView, NoteTransaction, OrderId, OrganisationId, Outcome, PaymentId, RequestId, ShardCommand, Transaction,
 };
-use vestibule_payments::sandbox::Sandbox;
 use vestibule_payments::{Abilities, Account, Accounts, Asked, Payment, ProviderError};
-
-/// The least time between two looks at one order for the same reason. Anybody can reload a page or repeat a notice, and the
-/// calls of an account are limited.
-const LOOKS_APART: Duration = Duration::from_secs(1);
-const LOOKS_KEPT: NonZeroUsize = NonZeroUsize::new(16_384).expect("it is not 0");
-/// The least time between two warnings about providers.
-const WARNINGS_APART: Duration = Duration::from_secs(10);
-
-/// Why somebody from outside wants a look at an order's money.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub(super) enum Prompt {
-    Buyer,
-    Notice { payment: PaymentId, of_returns: bool },
-}
-
-pub(super) struct Providers {
-    accounts: RwLock<Accounts>,
-    pub(super) sandbox: RwLock<Option<Arc<Sandbox>>>,
-    /// When the last look at an order began, or is going to.
-    looks: Mutex<LruCache<(OrderId, Prompt), Instant>>,
-    warned_at: Mutex<Option<Instant>>,
-}
-
-impl Default for Providers {
-    fn default() -> Self {
-        let (accounts, sandbox, warned_at) = Default::default();
-        Self { accounts, sandbox, looks: Mutex::new(LruCache::sparse(LOOKS_KEPT)), warned_at }
-    }
-}
-
-impl Providers {
-    /// Waits for the turn of a look. `false` if another one is waiting: that will see all that this one would.
-    pub(super) async fn await_turn(&self, order: OrderId, prompt: Prompt) -> bool {
-        let now = Instant::now();
-        let turn = {
-            let mut looks = self.looks.lock();
-            let last = looks.get(&(order, prompt)).copied();
-            if last.is_some_and(|last| last > now) {
-                return false;
-            }
-            let turn = last.map_or(now, |last| now.max(last + LOOKS_APART));
-            looks.put((order, prompt), turn);
-            turn
-        };
-        tokio::time::sleep_until(turn).await;
-        true
-    }
-
-    fn may_warn(&self) -> bool {
-        let (now, mut warned_at) = (Instant::now(), self.warned_at.lock());
-        let is_time = warned_at.is_none_or(|at| now >= at + WARNINGS_APART);
-        *warned_at = if is_time { Some(now) } else { *warned_at };
-        is_time
-    }
-}
 
 /// A payment as its provider knows it.
 pub(super) fn payment_of(view: &MoneyView, id: PaymentId) -> Payment {

@@ -3,7 +3,7 @@
 use super::orders::OrderHere;
 use super::payments::payment_id;
 use super::polling::Aim;
-use super::providers::Prompt;
+use super::provider_state::Prompt;
 use super::schedule;
 use super::state::Desk;
 use crate::ground::fault::{Fault, no_such_order, out_of_bounds};

@@ -2,7 +2,7 @@
 
 use super::due_groups::DueGroups;
 use super::operators::Operators;
-use super::providers::Providers;
+use super::provider_state::Providers;
 use super::standings::Standings;
 use crate::ground::blocking::Heavy;
 use crate::ground::clock::CommonClock;
