@@ -43,7 +43,7 @@ long:
 # Simulated clusters: first whether a seed is one run byte for byte, then runs with faults, then the example.
 sim seeds="60" twice="3": build
     {{env('CARGO_TARGET_DIR', 'target')}}/debug/vestibule-sim meta --seeds {{twice}}
-    {{env('CARGO_TARGET_DIR', 'target')}}/debug/vestibule-sim sweep --seeds {{seeds}} --jobs 2 --minutes 7
+    {{env('CARGO_TARGET_DIR', 'target')}}/debug/vestibule-sim sweep --seeds {{seeds}} --jobs 2 --minutes 7 --seed-seconds 900
     {{env('CARGO_TARGET_DIR', 'target')}}/debug/examples/kiosk run --scenario sim/examples/kiosk.txt
     KIOSK_FORGETS=1 {{env('CARGO_TARGET_DIR', 'target')}}/debug/examples/kiosk run --scenario sim/examples/kiosk.txt | grep 'FAILED violation: one each'
 

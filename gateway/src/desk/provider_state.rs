@@ -6,7 +6,7 @@ use std::num::NonZeroUsize;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_engine::OrderId;
+use vestibule_engine::{OrderId, PaymentId};
 use vestibule_payments::Accounts;
 use vestibule_payments::sandbox::Sandbox;
 

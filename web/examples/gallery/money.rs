@@ -35,8 +35,8 @@ fn order() -> (String, String) {
 
 fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&str>) -> Forms {
     let mut forms = Forms::default();
-    forms.values = values.iter().map(|&(name, text)| (name.to_owned(), text.to_owned())).collect();
-    forms.wrong = wrong.iter().map(|&(name, why)| (name.to_owned(), why)).collect();
+    forms.values.extend(values.iter().map(|&(name, text)| (name.to_owned(), text.to_owned())));
+    forms.wrong.extend(wrong.iter().map(|&(name, why)| (name.to_owned(), why)));
     forms.done = done.map(str::to_owned);
     forms
 }
@@ -232,5 +232,5 @@ fn of_a_sale(samples: &mut Vec<Sample>) {
     ] {
         like(samples, "organiser-terms", what).details.office.transfers = Some((forms, has_account));
     }
-    like(samples, "organiser-live-early", "too-fast").details.office.payments_max = Some(60);
+    like(samples, "organiser-live-early", "too-fast").details.office.payments_max = Some(30);
 }
