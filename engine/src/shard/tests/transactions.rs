@@ -154,9 +154,7 @@ fn who_waits_for_a_transfer_leaves_the_room_and_parts_go_back_at_the_end() {
         3s bob claim                          => #2 shopping until 603s, place 2, 0 ahead
         3s bob leave                          => done
         4s org transfer o1 p1 1000 line=a     => o1 pendingPayment until 86402s: A1, 5000, captured 1000, due 1000
-        120s org tick                         => done
-        601s org tick                         => done
-        603s org tick                         => done
+        122s org tick                         => done
         86402s org show o1                    => o1 refundDue: A1, 5000, captured 1000, due 1000
         86403s org transfer o1 p2 4000 line=b => o1 completed: A1, 5000, captured 5000
     "#]]);
