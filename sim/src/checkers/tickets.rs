@@ -71,11 +71,15 @@ impl Tickets {
 
     fn line(&mut self, visit: &Visit, through: Option<(usize, u64)>, seen: &LineSeen) -> Result<(), String> {
         let looks = self.lines.entry(seen.showtime).or_default();
-        // The entrants of a draw that waits for public randomness may be fixed without an event.
+        // The entrants of a draw that waits for public randomness may be fixed without an event. A line that waits for its
+        // opening again has none.
+        let is_undone = self.undone.contains(&seen.showtime);
         let is_before = |one: &LineSeen, other: &LineSeen| {
             one.cursor <= other.cursor
                 && one.joined <= other.joined
-                && (one.entrants <= other.entrants || one.sequence == other.sequence)
+                && (one.entrants <= other.entrants
+                    || one.sequence == other.sequence
+                    || is_undone && other.entrants == 0)
         };
         let before = looks.range(..=seen.sequence).next_back().map(|(_, look)| look);
         let after = looks.range(seen.sequence..).next().map(|(_, look)| look);
