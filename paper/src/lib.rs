@@ -1,0 +1,1 @@
+//! Tickets as PDF, entry codes as pictures, and shows as calendar entries.

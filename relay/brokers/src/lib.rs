@@ -1,0 +1,1 @@
+//! Publishes events to NATS JetStream, Kafka and RabbitMQ.

@@ -1,0 +1,1 @@
+//! Real mail servers and brokers for tests, and the troubles that they can have.
