@@ -1,0 +1,163 @@
+//! A show as an `.ics` file (RFC 5545).
+
+use crate::time::utc;
+
+/// The most characters of one value. The rest is left out.
+const VALUE_CHARS_MAX: usize = 4_000;
+
+/// The format allows no longer line.
+const LINE_LEN_MAX: usize = 75;
+
+/// One entry in a buyer's calendar.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Appointment {
+    /// Stays the same through all changes, so that a calendar replaces the entry.
+    pub uid: String,
+    /// Rises with each change.
+    pub sequence: u32,
+    /// When this version was made, in Unix time.
+    pub stamp_millis: u64,
+    /// When the show starts, in Unix time.
+    pub starts_millis: u64,
+    /// How long it lasts, if that is known.
+    pub minutes: Option<u32>,
+    /// The name of the show.
+    pub title: String,
+    /// The venue and its address. May be empty.
+    pub location: String,
+    /// Free text, which may have several lines. May be empty.
+    pub description: String,
+    /// Where the tickets are. May be empty.
+    pub url: String,
+    /// Whether the show is off.
+    pub is_canceled: bool,
+}
+
+/// The text of an `.ics` file with this one appointment. No value can start a line of its own.
+pub fn calendar(appointment: &Appointment) -> String {
+    let Appointment {
+        uid,
+        sequence,
+        stamp_millis,
+        starts_millis,
+        minutes,
+        title,
+        location,
+        description,
+        url,
+        is_canceled,
+    } = appointment;
+    let ends_millis =
+        minutes.filter(|&minutes| minutes > 0).map(|minutes| starts_millis.saturating_add(u64::from(minutes) * 60_000));
+    let properties = [
+        ("BEGIN", "VCALENDAR".to_owned()),
+        ("VERSION", "2.0".to_owned()),
+        ("PRODID", "-//Vestibule//Tickets//EN".to_owned()),
+        ("METHOD", "PUBLISH".to_owned()),
+        ("BEGIN", "VEVENT".to_owned()),
+        ("UID", text(uid)),
+        ("DTSTAMP", time(*stamp_millis)),
+        ("DTSTART", time(*starts_millis)),
+        ("DTEND", ends_millis.map(time).unwrap_or_default()),
+        ("SEQUENCE", sequence.to_string()),
+        ("STATUS", if *is_canceled { "CANCELLED" } else { "CONFIRMED" }.to_owned()),
+        ("SUMMARY", text(title)),
+        ("LOCATION", text(location)),
+        ("DESCRIPTION", text(description)),
+        // An address is not text to the format: its commas take no backslash.
+        ("URL", url.chars().take(VALUE_CHARS_MAX).filter(|c| !c.is_control() && !c.is_whitespace()).collect()),
+        ("END", "VEVENT".to_owned()),
+        ("END", "VCALENDAR".to_owned()),
+    ];
+    let mut file = String::new();
+    for (name, value) in properties.iter().filter(|(_, value)| !value.is_empty()) {
+        push_folded(&mut file, &format!("{name}:{value}"));
+    }
+    file
+}
+
+fn time(millis: u64) -> String {
+    utc(millis).strftime("%Y%m%dT%H%M%SZ").to_string()
+}
+
+fn text(value: &str) -> String {
+    let mut escaped = String::new();
+    let mut letters = value.chars().take(VALUE_CHARS_MAX).peekable();
+    while let Some(letter) = letters.next() {
+        match letter {
+            '\r' if letters.peek() == Some(&'\n') => {}
+            '\r' | '\n' | '\u{85}' | '\u{2028}' | '\u{2029}' => escaped.push_str("\\n"),
+            '\\' | ';' | ',' => escaped.extend(['\\', letter]),
+            '\t' => escaped.push(' '),
+            _ if letter.is_control() => {}
+            _ => escaped.push(letter),
+        }
+    }
+    escaped
+}
+
+/// A long line goes on in the next, after a space. It never breaks inside a character.
+fn push_folded(file: &mut String, line: &str) {
+    let mut len = 0;
+    for letter in line.chars() {
+        if len + letter.len_utf8() > LINE_LEN_MAX {
+            file.push_str("\r\n ");
+            len = 1;
+        }
+        file.push(letter);
+        len += letter.len_utf8();
+    }
+    file.push_str("\r\n");
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn tempest() -> Appointment {
+        Appointment {
+            uid: "1-0001@example.org".into(),
+            sequence: 2,
+            stamp_millis: 1_798_761_600_999,
+            starts_millis: 1_804_966_200_000,
+            minutes: Some(150),
+            title: "The Tempest".into(),
+            location: "Theatre Royal, Cork".into(),
+            description: String::new(),
+            url: "https://example.org/t?a=1,2".into(),
+            is_canceled: false,
+        }
+    }
+
+    #[test]
+    fn a_show_is_one_event() {
+        let expected = "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//Vestibule//Tickets//EN\nMETHOD:PUBLISH\nBEGIN:VEVENT\n\
+            UID:1-0001@example.org\nDTSTAMP:20270101T000000Z\nDTSTART:20270313T193000Z\nDTEND:20270313T220000Z\n\
+            SEQUENCE:2\nSTATUS:CONFIRMED\nSUMMARY:The Tempest\nLOCATION:Theatre Royal\\, Cork\n\
+            URL:https://example.org/t?a=1,2\nEND:VEVENT\nEND:VCALENDAR\n";
+        assert_eq!(calendar(&tempest()), expected.replace('\n', "\r\n"));
+    }
+
+    #[test]
+    fn a_canceled_show_without_an_end_and_beyond_all_years() {
+        let file = calendar(&Appointment { is_canceled: true, minutes: None, starts_millis: u64::MAX, ..tempest() });
+        assert!(file.contains("STATUS:CANCELLED") && file.contains("DTSTART:9999") && !file.contains("DTEND"));
+    }
+
+    #[test]
+    fn no_value_starts_a_line() {
+        let bad = || "a\r\nX:1\rb\nc\0\u{b};\\\u{2028}".to_owned();
+        let file = calendar(&Appointment { uid: bad(), title: bad(), location: bad(), url: bad(), ..tempest() });
+        assert!(file.contains("SUMMARY:a\\nX:1\\nb\\nc\\;\\\\\\n\r\n"));
+        assert_eq!(file.lines().count(), calendar(&tempest()).lines().count());
+        assert!(!file.replace("\r\n", "").contains(char::is_control));
+    }
+
+    #[test]
+    fn long_lines_fold_between_characters() {
+        let description = "Zoë 李🎭".repeat(50);
+        let file = calendar(&Appointment { description: description.clone(), ..tempest() });
+        assert!(file.lines().all(|line| line.len() <= 75));
+        assert!(file.replace("\r\n ", "").contains(&description));
+    }
+}

@@ -1,0 +1,75 @@
+//! The entry code as a QR code.
+
+use qrcode::{Color, EcLevel, QrCode};
+
+use crate::PaperError;
+
+/// The most bytes in an entry code. With more, the squares get too small for a poor printer.
+pub const CODE_LEN_MAX: usize = 256;
+
+/// The white margin that scanners need on each side, in modules. A module is one small square.
+pub(crate) const QUIET_MODULES: usize = 4;
+
+/// A picture is as wide as whole pixels to a module allow, up to this.
+const PICTURE_PIXELS_MAX: usize = 500;
+
+/// A square of dark and light modules, without the margin.
+pub(crate) struct Code(QrCode);
+
+impl Code {
+    /// Uses the strongest error correction, which survives the loss of 30 %: prints have streaks and creases. The usual code
+    /// then has 53 modules a side, each 1.3 mm wide on paper.
+    pub(crate) fn new(code: &str) -> Result<Self, PaperError> {
+        if !(1..=CODE_LEN_MAX).contains(&code.len()) {
+            return Err(PaperError::CodeLength(code.len()));
+        }
+        QrCode::with_error_correction_level(code, EcLevel::H).map(Self).map_err(PaperError::unwritable)
+    }
+
+    pub(crate) fn modules(&self) -> usize {
+        self.0.width()
+    }
+
+    /// Each stretch of dark modules in a row: its column, its row and its length.
+    pub(crate) fn bars(&self) -> Vec<(usize, usize, usize)> {
+        let mut bars = Vec::new();
+        for (row, colours) in self.0.to_colors().chunks(self.modules()).enumerate() {
+            let mut column = 0;
+            for stretch in colours.chunk_by(|left, right| left == right) {
+                if stretch[0] == Color::Dark {
+                    bars.push((column, row, stretch.len()));
+                }
+                column += stretch.len();
+            }
+        }
+        bars
+    }
+}
+
+/// The code as a black and white PNG of about 490 pixels a side, for mails. It brings its own white margin, so it also scans
+/// on a dark background.
+pub fn code_png(code: &str) -> Result<Vec<u8>, PaperError> {
+    let code = Code::new(code)?;
+    let modules = code.modules() + 2 * QUIET_MODULES;
+    let scale = PICTURE_PIXELS_MAX / modules;
+    let side = modules * scale;
+    let row_len = side.div_ceil(8);
+    let pixel = |module: usize| (module + QUIET_MODULES) * scale;
+
+    let mut bits = vec![0xff_u8; row_len * side];
+    for (column, row, len) in code.bars() {
+        for y in pixel(row)..pixel(row + 1) {
+            for x in pixel(column)..pixel(column + len) {
+                bits[y * row_len + x / 8] &= !(0x80 >> (x % 8));
+            }
+        }
+    }
+
+    let mut file = Vec::new();
+    let mut encoder = png::Encoder::new(&mut file, side as u32, side as u32);
+    encoder.set_color(png::ColorType::Grayscale);
+    encoder.set_depth(png::BitDepth::One);
+    let mut writer = encoder.write_header().map_err(PaperError::unwritable)?;
+    writer.write_image_data(&bits).and_then(|()| writer.finish()).map_err(PaperError::unwritable)?;
+    Ok(file)
+}

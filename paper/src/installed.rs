@@ -1,0 +1,110 @@
+//! The fonts of this machine, for letters that the built-in ones lack.
+//!
+//! The font directories are read once, when the first letter is missing. Only a list of each font's letters is kept, so a
+//! letter that no font has costs no reading. A font is loaded when it is first used, and stays.
+
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+use std::path::PathBuf;
+use std::sync::{LazyLock, Mutex, OnceLock, PoisonError};
+
+use fontdb::{Database, FaceInfo, Source, Style};
+use rustybuzz::ttf_parser::{Face, Permissions};
+
+use crate::typeface::{Typeface, Weight};
+
+/// The most fonts that are considered.
+const FONTS_MAX: usize = 1_000;
+
+/// The most bytes of font files in memory. A font that would exceed it counts as missing.
+const LOADED_LEN_MAX: usize = 128 << 20;
+
+/// The best first.
+static FONTS: LazyLock<Vec<Installed>> = LazyLock::new(scan);
+
+/// Several fonts can share one file.
+static LOADED: Mutex<BTreeMap<PathBuf, &'static [u8]>> = Mutex::new(BTreeMap::new());
+
+struct Installed {
+    path: PathBuf,
+    index: u32,
+    weight: Weight,
+    /// In rising order.
+    letters: Vec<RangeInclusive<u32>>,
+    typeface: OnceLock<Option<Typeface>>,
+}
+
+/// A font that has all these letters, in this weight if there is one.
+pub(crate) fn typeface_with(letters: &[char], weight: Weight) -> Option<&'static Typeface> {
+    let same = FONTS.iter().filter(|font| font.weight == weight);
+    let other = FONTS.iter().filter(|font| font.weight != weight);
+    same.chain(other).filter(|font| letters.iter().all(|&letter| font.has(letter))).find_map(Installed::typeface)
+}
+
+impl Installed {
+    fn new(database: &Database, info: &FaceInfo) -> Option<Self> {
+        let Source::File(path) = &info.source else { return None };
+        let letters = database.with_face_data(info.id, |file, index| {
+            Face::parse(file, index).ok().filter(can_be_embedded).map(|face| letters_of(&face))
+        })??;
+        let weight = if info.weight >= fontdb::Weight::SEMIBOLD { Weight::Bold } else { Weight::Regular };
+        Some(Self { path: path.clone(), index: info.index, weight, letters, typeface: OnceLock::new() })
+    }
+
+    fn has(&self, letter: char) -> bool {
+        let letter = u32::from(letter);
+        let at = self.letters.partition_point(|range| *range.end() < letter);
+        self.letters.get(at).is_some_and(|range| range.contains(&letter))
+    }
+
+    fn typeface(&self) -> Option<&Typeface> {
+        self.typeface.get_or_init(|| Typeface::new(self.load()?, self.index)).as_ref()
+    }
+
+    fn load(&self) -> Option<&'static [u8]> {
+        let mut loaded = LOADED.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(file) = loaded.get(&self.path) {
+            return Some(file);
+        }
+        let room = LOADED_LEN_MAX - loaded.values().map(|file| file.len()).sum::<usize>();
+        let file: &[u8] = std::fs::read(&self.path).ok().filter(|file| file.len() <= room)?.leak();
+        loaded.insert(self.path.clone(), file);
+        Some(file)
+    }
+}
+
+fn scan() -> Vec<Installed> {
+    let mut database = Database::new();
+    database.load_system_fonts();
+    // A "last resort" font claims every letter, and draws placeholders.
+    let is_plain = |info: &&FaceInfo| {
+        info.style == Style::Normal
+            && (400..=700).contains(&info.weight.0)
+            && !info.post_script_name.contains("LastResort")
+    };
+    let mut infos: Vec<_> = database.faces().filter(is_plain).collect();
+    // Fonts that look like ours come first. The name settles ties, since directories are listed in no fixed order.
+    infos.sort_by_key(|&info| {
+        let name = &info.post_script_name;
+        (!name.starts_with("NotoSans"), name.contains("Serif"), name.contains("Mono"), name)
+    });
+    infos.into_iter().take(FONTS_MAX).filter_map(|info| Installed::new(&database, info)).collect()
+}
+
+/// Whether it has plain outlines, unlike a font of colour emoji, and its licence lets them into a document.
+fn can_be_embedded(face: &Face<'_>) -> bool {
+    let tables = face.tables();
+    let has_outlines = tables.glyf.is_some() || tables.cff.is_some();
+    let has_colour = tables.colr.is_some() || tables.svg.is_some() || tables.sbix.is_some() || tables.cbdt.is_some();
+    has_outlines && !has_colour && face.permissions() != Some(Permissions::Restricted)
+}
+
+fn letters_of(face: &Face<'_>) -> Vec<RangeInclusive<u32>> {
+    let mut letters = Vec::new();
+    for table in face.tables().cmap.iter().flat_map(|cmap| cmap.subtables).filter(|table| table.is_unicode()) {
+        table.codepoints(|letter| letters.push(letter));
+    }
+    letters.sort();
+    letters.dedup();
+    letters.chunk_by(|low, high| low + 1 == *high).map(|row| row[0]..=row[row.len() - 1]).collect()
+}

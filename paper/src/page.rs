@@ -1,0 +1,187 @@
+//! Where things stand on a ticket's page. Measures are in points.
+//!
+//! ```text
+//! ┌───────────────┬─────────┐
+//! │ house         ┆  code   │   The code is above the folds that cut a sheet into halves or thirds,
+//! │ show, when    ┆         │   and to the right of the fold along its length. It never moves.
+//! │ PLACE         ┆  count  │   Long texts make the card grow downwards.
+//! └───────────────┴─────────┘
+//!  fact     fact     fact
+//!  lines
+//!
+//!  notes
+//! ```
+//!
+//! Each text has a greatest height. Together those leave room for the notes.
+
+use std::num::NonZeroU16;
+
+use krilla::tagging::{Tag, TagKind};
+
+use crate::block::{Block, Style};
+use crate::canvas::Canvas;
+use crate::code::{Code, QUIET_MODULES};
+use crate::colour::{GREY, INK, text_colour_on};
+use crate::paragraph::{Fonts, Paragraph, clean};
+use crate::typeface::Weight::{Bold, Regular};
+use crate::{FACTS_MAX, Sheets, Ticket};
+
+/// As wide as A4 and as high as Letter, so that it fits on both unscaled.
+pub(crate) const PAGE_SIZE: (f32, f32) = (595.0, 792.0);
+
+const LEFT: f32 = 36.0;
+const RIGHT: f32 = PAGE_SIZE.0 - 36.0;
+const TOP: f32 = 36.0;
+const BOTTOM: f32 = PAGE_SIZE.1 - 36.0;
+const WIDTH: f32 = RIGHT - LEFT;
+const PADDING: f32 = 18.0;
+const BORDER: f32 = 1.5;
+
+/// 67 mm.
+const CODE_SIDE: f32 = 190.0;
+/// The white part of the card, which holds the code.
+const STUB_WIDTH: f32 = CODE_SIDE + 2.0 * PADDING;
+const STUB_LEFT: f32 = RIGHT - STUB_WIDTH;
+const CARD_TEXT_WIDTH: f32 = STUB_LEFT - LEFT - 2.0 * PADDING;
+const CARD_BOTTOM_MIN: f32 = TOP + STUB_WIDTH + 28.0;
+
+const FACT_COLUMNS: usize = 3;
+const FACTS_HEIGHT_MAX: f32 = 150.0;
+
+const HOUSE: Style = Style { weight: Bold, size: 11.0, size_min: 7.0, leading: 1.25 };
+const SHOW: Style = Style { weight: Bold, size: 21.0, size_min: 8.0, leading: 1.18 };
+const WHEN: Style = Style { weight: Regular, size: 14.0, size_min: 8.0, leading: 1.25 };
+const PLACE: Style = Style { weight: Bold, size: 34.0, size_min: 8.0, leading: 1.14 };
+const COUNT: Style = Style { weight: Regular, size: 11.0, size_min: 7.0, leading: 1.25 };
+const LABEL: Style = Style { weight: Regular, size: 9.5, size_min: 6.0, leading: 1.3 };
+const VALUE: Style = Style { weight: Bold, size: 14.0, size_min: 7.0, leading: 1.3 };
+const LINES: Style = Style { weight: Regular, size: 12.0, size_min: 7.5, leading: 1.5 };
+const NOTES: Style = Style { weight: Regular, size: 9.0, size_min: 7.0, leading: 1.45 };
+
+/// What is the same on all pages of a document, and is therefore set once.
+pub(crate) struct Layout {
+    colour: [u8; 3],
+    fonts: Fonts,
+    house: Block,
+    show: Block,
+    show_title: String,
+    when: Block,
+    lines: Block,
+    notes: Block,
+}
+
+impl Layout {
+    pub(crate) fn new(sheets: &Sheets, fonts: Fonts) -> Self {
+        Self {
+            colour: sheets.colour,
+            fonts,
+            house: Block::fit(&[&sheets.house], HOUSE, CARD_TEXT_WIDTH, 36.0, fonts),
+            show: Block::fit(&[&sheets.show], SHOW, CARD_TEXT_WIDTH, 100.0, fonts),
+            show_title: clean(&sheets.show),
+            when: Block::fit(&[&sheets.when], WHEN, CARD_TEXT_WIDTH, 36.0, fonts),
+            lines: Block::fit(&sheets.lines, LINES, WIDTH, 92.0, fonts),
+            notes: Block::fit(&sheets.notes, NOTES, WIDTH, 92.0, fonts),
+        }
+    }
+
+    /// `name` is not empty. It stands in for a heading or an alternative text that is.
+    pub(crate) fn draw(&self, canvas: &mut Canvas<'_>, ticket: &Ticket, code: &Code, name: &str) {
+        let card_bottom = self.card(canvas, ticket, name);
+        self.stub(canvas, ticket, code, name);
+        let facts_bottom = self.facts(canvas, ticket, card_bottom + 18.0);
+        if self.lines.height > 0.0 {
+            canvas.panel((LEFT, facts_bottom + 4.0), (RIGHT, facts_bottom + 6.0), INK);
+            canvas.text(&self.lines, (LEFT, facts_bottom + 16.0), INK, Tag::P);
+        }
+        if self.notes.height > 0.0 {
+            let top = BOTTOM - self.notes.height;
+            canvas.panel((LEFT, top - 7.0), (RIGHT, top - 6.5), GREY);
+            canvas.text(&self.notes, (LEFT, top), INK, Tag::P);
+        }
+    }
+
+    /// Returns where the card ends.
+    fn card(&self, canvas: &mut Canvas<'_>, ticket: &Ticket, name: &str) -> f32 {
+        let place = Block::fit(&[&ticket.place], PLACE, CARD_TEXT_WIDTH, 100.0, self.fonts);
+        let house_top = TOP + PADDING - 2.0;
+        let show_top = house_top + self.house.height + 12.0;
+        let when_top = show_top + self.show.height + 4.0;
+        let place_top = (when_top + self.when.height + 12.0).max(CARD_BOTTOM_MIN - 14.0 - place.height);
+        let bottom = place_top + place.height + 14.0;
+
+        canvas.panel((LEFT, TOP), (STUB_LEFT, bottom), self.colour);
+        canvas.dashes((STUB_LEFT, TOP), (STUB_LEFT, bottom), BORDER);
+        canvas.frame((LEFT, TOP), (RIGHT, bottom), BORDER);
+
+        let (x, ink) = (LEFT + PADDING, text_colour_on(self.colour));
+        // Headings must start at the first level.
+        let place_level = if self.show.height > 0.0 { 2 } else { 1 };
+        canvas.text(&self.house, (x, house_top), ink, Tag::P);
+        canvas.text(&self.show, (x, show_top), ink, heading(1, &self.show_title));
+        canvas.text(&self.when, (x, when_top), ink, Tag::P);
+        canvas.text(&place, (x, place_top), ink, heading(place_level, name));
+        bottom
+    }
+
+    fn stub(&self, canvas: &mut Canvas<'_>, ticket: &Ticket, code: &Code, name: &str) {
+        // A short code has large modules, and must shrink to keep its margin.
+        let modules = code.modules() as f32;
+        let module = (CODE_SIDE / modules).min((STUB_WIDTH - BORDER) / (modules + 2.0 * QUIET_MODULES as f32));
+        let margin = (STUB_WIDTH - module * modules) / 2.0;
+        let alternative = Some(clean(&ticket.code_text)).filter(|text| !text.trim().is_empty());
+        canvas.code(code, (STUB_LEFT + margin, TOP + margin), module, alternative.unwrap_or_else(|| name.to_owned()));
+
+        let count = Block::fit(&[&ticket.count], COUNT, CODE_SIDE, 20.0, self.fonts);
+        canvas.text(&count, (STUB_LEFT + (STUB_WIDTH - count.width) / 2.0, TOP + STUB_WIDTH), INK, Tag::P);
+    }
+
+    /// Sets the facts in rows, and returns where they end. A long value takes several columns.
+    fn facts(&self, canvas: &mut Canvas<'_>, ticket: &Ticket, mut top: f32) -> f32 {
+        const GAP: f32 = 12.0;
+        const COLUMN: f32 = (WIDTH + GAP) / FACT_COLUMNS as f32;
+        let facts = &ticket.facts[..ticket.facts.len().min(FACTS_MAX)];
+        let span = |value: &str| {
+            ((Paragraph::new(value, Bold, self.fonts).width() * VALUE.size + GAP) / COLUMN).ceil() as usize
+        };
+
+        let mut rows: Vec<Vec<_>> = Vec::new();
+        let mut column = FACT_COLUMNS;
+        for (at, fact) in facts.iter().enumerate() {
+            // With more than four rows nothing is legible. So a fact widens only as far as the later ones still find room.
+            let taken = (rows.len() * FACT_COLUMNS + column).saturating_sub(FACT_COLUMNS);
+            let room = (4 * FACT_COLUMNS).saturating_sub(taken + facts.len() - at - 1);
+            let mut span = span(&fact.1).clamp(1, FACT_COLUMNS);
+            let left = FACT_COLUMNS - column;
+            if span + if span > left { left } else { 0 } > room {
+                span = 1;
+            }
+            if span > left {
+                rows.push(Vec::new());
+                column = 0;
+            }
+            if let Some(row) = rows.last_mut() {
+                row.push((fact, LEFT + column as f32 * COLUMN, span as f32 * COLUMN - GAP));
+            }
+            column += span;
+        }
+
+        let value_height = (FACTS_HEIGHT_MAX / rows.len().max(1) as f32 - 13.0 - 5.0).min(44.0);
+        let row_gap = if rows.len() > 2 { 5.0 } else { 12.0 };
+        for row in rows {
+            let mut height = 0.0_f32;
+            for ((label, value), x, width) in row {
+                let label = Block::fit(&[label], LABEL, width, 13.0, self.fonts);
+                let value = Block::fit(&[value], VALUE, width, value_height, self.fonts);
+                canvas.text(&label, (x, top), GREY, Tag::P);
+                canvas.text(&value, (x, top + 13.0), INK, Tag::P);
+                height = height.max(13.0 + value.height);
+            }
+            top += height + row_gap;
+        }
+        top
+    }
+}
+
+fn heading(level: u16, title: &str) -> TagKind {
+    Tag::Hn(NonZeroU16::new(level).unwrap_or(NonZeroU16::MIN), Some(title.to_owned())).into()
+}

@@ -1,0 +1,194 @@
+//! Turns text into glyphs, once for all sizes.
+
+use std::ops::Range;
+
+use krilla::text::{GlyphId, KrillaGlyph};
+use unicode_bidi::{Level, ParagraphBidiInfo};
+use unicode_script::{Script, UnicodeScript};
+use unicode_segmentation::UnicodeSegmentation;
+
+use crate::installed;
+use crate::typeface::{Typeface, Weight};
+
+/// The most characters of one text. The rest becomes an ellipsis.
+const CHARS_MAX: usize = 1_000;
+
+/// The most characters in one letter with its accents. More would pile up over other lines.
+const GRAPHEME_CHARS_MAX: usize = 10;
+
+/// Stands for a letter that no font has. PDF/UA forbids the box that fonts have for this purpose.
+const BOX: &str = "□";
+
+/// A text with its glyphs. Widths are in ems: multiply them by the size.
+pub(crate) struct Paragraph {
+    /// The text and then an ellipsis. Glyphs point into it, which is how a reader gets the text back.
+    pub(crate) text: String,
+    /// In the order of reading.
+    pub(crate) clusters: Vec<Cluster>,
+    /// Ends the paragraph if it is cut.
+    pub(crate) ellipsis: Cluster,
+    /// The direction of the whole.
+    pub(crate) level: Level,
+}
+
+/// Glyphs that no line break may part: a letter with its accents, or a ligature.
+#[derive(Clone)]
+pub(crate) struct Cluster {
+    pub(crate) first: char,
+    pub(crate) typeface: &'static Typeface,
+    pub(crate) level: Level,
+    pub(crate) glyphs: Vec<KrillaGlyph>,
+    pub(crate) width: f32,
+}
+
+/// Where glyphs may come from.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Fonts {
+    All,
+    BuiltIn,
+}
+
+/// Text that is shaped in one piece. Without a typeface it becomes a box.
+struct Run {
+    range: Range<usize>,
+    typeface: Option<&'static Typeface>,
+    script: Script,
+    level: Level,
+}
+
+impl Paragraph {
+    pub(crate) fn new(text: &str, weight: Weight, fonts: Fonts) -> Self {
+        let mut text = clean(text);
+        let bidi = ParagraphBidiInfo::new(&text, None);
+        let level = bidi.paragraph_level;
+        let runs = runs(&text, &bidi.levels, weight, fonts);
+        let clusters = runs.iter().flat_map(|run| run.shape(&text, weight)).collect();
+        let end = text.len();
+        text.push('…');
+        let ellipsis = Cluster::sign("…", '…', end..text.len(), weight, level);
+        Self { text, clusters, ellipsis, level }
+    }
+
+    pub(crate) fn width(&self) -> f32 {
+        self.clusters.iter().map(|cluster| cluster.width).sum()
+    }
+}
+
+/// The text on one line, of bounded length, without the characters that a PDF must not hold.
+pub(crate) fn clean(text: &str) -> String {
+    let mut letters = text.chars();
+    let mut kept: String = (letters.by_ref().take(CHARS_MAX))
+        .filter(|letter| !matches!(letter, '\u{ad}' | '\u{feff}' | '\u{fffe}' | '\u{ffff}'))
+        .map(|letter| if letter.is_control() || matches!(letter, '\u{2028}' | '\u{2029}') { ' ' } else { letter })
+        .collect();
+    kept.extend(letters.next().map(|_| '…'));
+    let words: Vec<_> = kept.split(' ').filter(|word| !word.is_empty()).collect();
+    words.join(" ").graphemes(true).flat_map(|grapheme| grapheme.chars().take(GRAPHEME_CHARS_MAX)).collect()
+}
+
+impl Cluster {
+    /// A sign of the built-in font that is drawn in place of the text in `range`.
+    fn sign(sign: &str, first: char, range: Range<usize>, weight: Weight, level: Level) -> Self {
+        let typeface = Typeface::built_in(weight);
+        let glyphs =
+            glyphs(typeface, sign, false).into_iter().map(|glyph| KrillaGlyph { text_range: range.clone(), ..glyph });
+        Self::new(first, typeface, level, glyphs.collect())
+    }
+
+    fn new(first: char, typeface: &'static Typeface, level: Level, glyphs: Vec<KrillaGlyph>) -> Self {
+        Self { first, typeface, level, width: glyphs.iter().map(|glyph| glyph.x_advance).sum(), glyphs }
+    }
+}
+
+impl Run {
+    fn shape(&self, text: &str, weight: Weight) -> Vec<Cluster> {
+        let first = |range: &Range<usize>| text[range.clone()].chars().next().unwrap_or(' ');
+        let boxed = |range: Range<usize>| Cluster::sign(BOX, first(&range), range, weight, self.level);
+        let Some(typeface) = self.typeface else { return vec![boxed(self.range.clone())] };
+
+        let glyphs = glyphs(typeface, &text[self.range.clone()], self.level.is_rtl());
+        let mut groups: Vec<_> = glyphs.chunk_by(|left, right| left.text_range == right.text_range).collect();
+        groups.sort_by_key(|group| group[0].text_range.start);
+        let starts: Vec<_> = groups.iter().map(|group| self.range.start + group[0].text_range.start).collect();
+        let mut clusters = Vec::new();
+        for (at, group) in groups.iter().enumerate() {
+            let range = starts[at]..starts.get(at + 1).copied().unwrap_or(self.range.end);
+            if text[range.clone()].chars().all(is_invisible) {
+                continue;
+            }
+            if group.iter().any(|glyph| glyph.glyph_id.to_u32() == 0) {
+                clusters.push(boxed(range));
+            } else {
+                let glyphs = group.iter().map(|glyph| KrillaGlyph { text_range: range.clone(), ..glyph.clone() });
+                clusters.push(Cluster::new(first(&range), typeface, self.level, glyphs.collect()));
+            }
+        }
+        clusters
+    }
+
+    /// Takes in the run that follows, if the two can be shaped together.
+    fn absorb(&mut self, next: &Self) -> bool {
+        let is_same_typeface =
+            self.typeface.zip(next.typeface).is_some_and(|(ours, theirs)| std::ptr::eq(ours, theirs));
+        let is_same =
+            is_same_typeface && self.level == next.level && [self.script, Script::Common].contains(&next.script);
+        if is_same {
+            self.range.end = next.range.end;
+        }
+        is_same
+    }
+}
+
+/// Parts the text where its font, script or direction changes.
+fn runs(text: &str, levels: &[Level], weight: Weight, fonts: Fonts) -> Vec<Run> {
+    let graphemes: Vec<_> = (text.grapheme_indices(true))
+        .map(|(at, grapheme)| {
+            (at..at + grapheme.len(), grapheme.chars().next().map_or(Script::Common, |c| c.script()), levels[at])
+        })
+        .collect();
+    let mut runs = Vec::new();
+    for word in graphemes.chunk_by(|left, right| left.1 == right.1 && left.1 != Script::Common) {
+        // Letters join only within one font, so a font that has the whole word is better than the first for each letter.
+        let whole = typeface_for(&text[word[0].0.start..word[word.len() - 1].0.end], weight, fonts);
+        for (range, script, level) in word.iter().cloned() {
+            let typeface = whole.or_else(|| typeface_for(&text[range.clone()], weight, fonts));
+            runs.push(Run { range, typeface, script, level });
+        }
+    }
+    runs.dedup_by(|next, run| run.absorb(next));
+    runs
+}
+
+fn typeface_for(text: &str, weight: Weight, fonts: Fonts) -> Option<&'static Typeface> {
+    let letters: Vec<_> = text.chars().filter(|&letter| !is_invisible(letter)).collect();
+    // What a font draws for a private character has nothing to do with what the writer meant.
+    if letters.iter().any(|letter| matches!(letter, '\u{e000}'..='\u{f8ff}' | '\u{f0000}'..)) {
+        return None;
+    }
+    let built_in = [weight, Weight::Regular].map(Typeface::built_in);
+    let found = built_in.into_iter().find(|typeface| letters.iter().all(|&letter| typeface.has(letter)));
+    found.or_else(|| (fonts == Fonts::All).then(|| installed::typeface_with(&letters, weight))?)
+}
+
+/// Each glyph's range is empty, and marks where its cluster starts.
+fn glyphs(typeface: &Typeface, text: &str, is_rtl: bool) -> Vec<KrillaGlyph> {
+    let shaped = typeface.shape(text, is_rtl);
+    let ems = |units: i32| units as f32 / typeface.font.units_per_em();
+    (shaped.glyph_infos().iter().zip(shaped.glyph_positions()))
+        .map(|(info, position)| KrillaGlyph {
+            glyph_id: GlyphId::new(info.glyph_id),
+            text_range: info.cluster as usize..info.cluster as usize,
+            x_advance: ems(position.x_advance),
+            x_offset: ems(position.x_offset),
+            y_offset: ems(position.y_offset),
+            y_advance: 0.0,
+            location: None,
+        })
+        .collect()
+}
+
+/// Joiners, marks of direction and variation selectors. They steer their neighbours and need no glyph.
+fn is_invisible(letter: char) -> bool {
+    matches!(letter, '\u{34f}' | '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}')
+        || matches!(letter, '\u{fe00}'..='\u{fe0f}' | '\u{e0000}'..='\u{e0fff}')
+}
