@@ -1,0 +1,169 @@
+//! Tells a bounce from other mail, and finds out whose it is.
+//!
+//! Three forms are known: the report of RFC 3464, Exim's header `X-Failed-Recipients`, and qmail's letter. A warning about a
+//! delay is no bounce, and neither is an automatic reply.
+
+use crate::address;
+use crate::header::one_line;
+use crate::mail::{TAG_HEADER, is_tag};
+use crate::unsent::WHY_CHARS_MAX;
+use mail_parser::{Message, MessageParser, MimeHeaders};
+
+/// Anybody can write to the mailbox, and thousands of messages inside each other would overflow the stack.
+const PARTS_MAX: usize = 50;
+
+/// A report that a mail of ours will never arrive. Nothing proves who wrote it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Bounce {
+    /// The [`tag`](crate::Mail::tag) of that mail.
+    pub tag: String,
+    /// The address that failed, with its domain in punycode. After forwarding, it may not be the one that we wrote to.
+    pub address: Option<String>,
+    /// The server's words: one line of up to 200 characters.
+    pub why: String,
+}
+
+/// What a report says, in its own words.
+struct Failure {
+    address: Option<String>,
+    why: Option<String>,
+}
+
+impl Bounce {
+    /// `None` for other mail, and for a bounce without a tag. The end of `raw` may be missing.
+    pub(crate) fn parse(raw: &[u8]) -> Option<Self> {
+        let message = MessageParser::default().parse(first_parts(raw))?;
+        let failure = match delivery_status(&message) {
+            Some(status) => from_status(&status)?,
+            None => from_exim(&message).or_else(|| from_qmail(&message))?,
+        };
+        let address = failure.address.and_then(|text| address::parse(text.trim().trim_matches(['<', '>'])));
+        let why = failure.why.map(|why| one_line(&why, WHY_CHARS_MAX)).filter(|why| !why.is_empty());
+        Some(Self {
+            // The quoted header comes first: the mailbox may have a plus sign of its own.
+            tag: quoted_tag(&message).or_else(|| recipient_tag(&message))?,
+            address: address.map(|address| address.to_string()),
+            why: why.unwrap_or_else(|| "the mail could not be delivered".to_owned()),
+        })
+    }
+}
+
+fn first_parts(raw: &[u8]) -> &[u8] {
+    let name = b"content-type";
+    let mut starts = raw.windows(name.len()).enumerate().filter(|(_, bytes)| bytes.eq_ignore_ascii_case(name));
+    starts.nth(PARTS_MAX).and_then(|(start, _)| raw.get(..start)).unwrap_or(raw)
+}
+
+/// The part of a report that is meant for programs, with each field on one line.
+fn delivery_status(message: &Message<'_>) -> Option<String> {
+    let part = message.parts.iter().find(|part| {
+        part.is_content_type("message", "delivery-status") || part.is_content_type("message", "global-delivery-status")
+    })?;
+    Some(String::from_utf8_lossy(part.contents()).replace("\r\n", "\n").replace("\n ", " ").replace("\n\t", " "))
+}
+
+/// Each recipient has a paragraph. Some values start with their type, as in `rfc822; ann@mail.example`.
+fn from_status(status: &str) -> Option<Failure> {
+    let has_failed = |action: &str| action.to_ascii_lowercase().starts_with("failed");
+    let paragraph = status.split("\n\n").find(|paragraph| field(paragraph, "Action").is_some_and(has_failed))?;
+    let value =
+        |name| field(paragraph, name).map(|text| text.split_once(';').map_or(text, |(_, rest)| rest).to_owned());
+    Some(Failure {
+        address: value("Original-Recipient").or_else(|| value("Final-Recipient")),
+        why: value("Diagnostic-Code").or_else(|| value("Status")),
+    })
+}
+
+fn from_exim(message: &Message<'_>) -> Option<Failure> {
+    let address = message.header_raw("X-Failed-Recipients")?.split(',').next()?.trim();
+    let why = message.body_text(0).map(|text| paragraph_after(&text, address));
+    Some(Failure { address: Some(address.to_owned()), why })
+}
+
+fn from_qmail(message: &Message<'_>) -> Option<Failure> {
+    let text = message.body_text(0)?;
+    let (report, _) = text.split_once("\n--- ").unwrap_or((&text, ""));
+    if !report.starts_with("Hi. This is the ") || !report.contains("permanent error") {
+        return None;
+    }
+    let line = report.lines().find(|line| line.starts_with('<') && line.ends_with(">:"))?;
+    Some(Failure { address: Some(line.trim_end_matches(':').to_owned()), why: Some(paragraph_after(report, line)) })
+}
+
+fn quoted_tag(message: &Message<'_>) -> Option<String> {
+    message.parts.iter().find_map(|part| tag(field(&String::from_utf8_lossy(part.contents()), TAG_HEADER)?))
+}
+
+fn recipient_tag(message: &Message<'_>) -> Option<String> {
+    let names = ["To", "X-Original-To", "Delivered-To", "Envelope-To"];
+    let mut recipients = message.headers_raw().filter(|(name, _)| names.iter().any(|it| it.eq_ignore_ascii_case(name)));
+    recipients.find_map(|(_, value)| tag(value.rsplit_once('@')?.0.rsplit_once('+')?.1))
+}
+
+/// Some servers change the case of an address.
+fn tag(text: &str) -> Option<String> {
+    Some(text.to_ascii_lowercase()).filter(|text| is_tag(text))
+}
+
+/// The value in the first line that reads `name: value`.
+fn field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
+    let mut fields = text.lines().filter_map(|line| line.split_once(':'));
+    fields.find(|(key, _)| key.eq_ignore_ascii_case(name)).map(|(_, value)| value.trim())
+}
+
+/// The lines after the one that is `heading`, up to an empty one.
+fn paragraph_after(text: &str, heading: &str) -> String {
+    let after = text.lines().map(str::trim).skip_while(|&line| line != heading).skip(1);
+    after.take_while(|line| !line.is_empty()).collect::<Vec<_>>().join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn parse(text: &str) -> Option<String> {
+        let bounce = Bounce::parse(text.replace('\n', "\r\n").as_bytes())?;
+        Some(format!("{} | {} | {}", bounce.tag, bounce.address.unwrap_or_default(), bounce.why))
+    }
+
+    fn report(to: &str, action: &str, returned: &str) -> String {
+        format!(
+            "To: {to}\nContent-Type: multipart/report; report-type=delivery-status; boundary=b\n\n--b\n\nSorry.\n--b\n\
+             Content-Type: message/delivery-status\n\nReporting-MTA: dns; mx.example\n\n\
+             Final-Recipient: rfc822; <ann@mail.example>\nAction: {action}\nStatus: 5.1.1\n\
+             Diagnostic-Code: smtp; 550 5.1.1 no\n    such user\n\n--b\n{returned}"
+        )
+    }
+
+    #[test]
+    fn a_report_names_its_tag_in_the_recipient_or_in_the_returned_headers() {
+        let found = Some("o-1 | ann@mail.example | 550 5.1.1 no such user".to_owned());
+        assert_eq!(parse(&report("<back+O-1@house.example>", "failed", "\n--b--\n")), found);
+        for kind in ["message/rfc822", "text/rfc822-headers"] {
+            for end in ["\n--b--\n", "and here it is cut o"] {
+                let returned = format!("Content-Type: {kind}\n\nX-Vestibule-Tag: o-1\nSubject: Tickets\n\n{end}");
+                assert_eq!(parse(&report("all+shop@house.example", "Failed", &returned)), found, "{kind} {end}");
+            }
+        }
+    }
+
+    #[test]
+    fn exim_and_qmail_are_understood() {
+        let exim = "To: back+o-1@house.example\nX-Failed-Recipients: ann@mail.example\n\n\
+                    The following address(es) failed:\n\n  ann@mail.example\n    Unrouteable address\n\nMore.\n";
+        assert_eq!(parse(exim).unwrap(), "o-1 | ann@mail.example | Unrouteable address");
+        let qmail = "To: tickets@house.example\n\nHi. This is the qmail-send program at mx.example.\n\
+                     This is a permanent error; I've given up.\n\n<ann@mail.example>:\nNo mailbox here. (#5.1.1)\n\n\
+                     --- Below this line is a copy of the message.\n\nX-Vestibule-Tag: o-2\n";
+        assert_eq!(parse(qmail).unwrap(), "o-2 | ann@mail.example | No mailbox here. (#5.1.1)");
+    }
+
+    #[test]
+    fn other_mail_is_no_bounce() {
+        assert_eq!(parse(&report("back+o-1@house.example", "delayed", "\n--b--\n")), None);
+        assert_eq!(parse(&report("back@house.example", "failed", "\n--b--\n")), None);
+        assert_eq!(parse("To: back+o-1@house.example\nAuto-Submitted: auto-replied\n\nAction: failed\n"), None);
+        assert_eq!(parse(&"Content-Type: message/rfc822\n\n".repeat(8000)), None);
+        assert_eq!(parse(""), None);
+    }
+}

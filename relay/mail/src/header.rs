@@ -1,0 +1,70 @@
+//! Puts text that buyers and organisers have typed into headers.
+//!
+//! mail-builder is not trusted with such text. It lets a line break through in a subject, and a quotation mark in a name that
+//! is not ASCII. The first makes a new header, and the second a new recipient.
+
+use lettre::Address;
+use mail_builder::encoders::base64::base64_encode;
+
+/// These keep a line below 998 bytes, even if every character has to be escaped.
+const SUBJECT_CHARS_MAX: usize = 300;
+const NAME_CHARS_MAX: usize = 100;
+/// So many bytes make an encoded word that fits into 76 columns after `Subject: `.
+const WORD_LEN_MAX: usize = 39;
+
+/// The start of `text`, with one space for each run of line breaks, spaces and control characters.
+pub(crate) fn one_line(text: &str, chars_max: usize) -> String {
+    let words = text.split(|c: char| c.is_control() || matches!(c, ' ' | '\u{2028}' | '\u{2029}'));
+    let spaced = words.filter(|word| !word.is_empty()).flat_map(|word| " ".chars().chain(word.chars()));
+    spaced.skip(1).take(chars_max).collect()
+}
+
+/// The value of `Subject`.
+pub(crate) fn subject(text: &str) -> String {
+    let text = one_line(text, SUBJECT_CHARS_MAX);
+    if is_plain(&text) { text } else { encoded_words(&text) }
+}
+
+/// The value of `From` or `To`.
+pub(crate) fn mailbox(name: &str, address: &Address) -> String {
+    let name = one_line(name, NAME_CHARS_MAX);
+    if name.is_empty() {
+        format!("<{address}>")
+    } else if is_plain(&name) {
+        format!("\"{}\" <{address}>", name.replace('\\', "\\\\").replace('"', "\\\""))
+    } else {
+        format!("{}\r\n <{address}>", encoded_words(&name))
+    }
+}
+
+/// The parameter of `Content-Disposition` that names a file (RFC 2231).
+pub(crate) fn filename(name: &str) -> String {
+    // A character may take twelve bytes here.
+    let name = one_line(name, 75).replace(['/', '\\'], "_");
+    if name.bytes().all(is_unreserved) {
+        return format!("filename=\"{name}\"");
+    }
+    let escape = |byte| if is_unreserved(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") };
+    format!("filename*=utf-8''{}", name.bytes().map(escape).collect::<String>())
+}
+
+/// Whether a byte means nothing special in any header or URL.
+pub(crate) fn is_unreserved(byte: u8) -> bool {
+    byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-' | b'_')
+}
+
+/// Text that looks like an encoded word is encoded too. Else the reader would decode it, perhaps into a line break.
+fn is_plain(text: &str) -> bool {
+    text.is_ascii() && !text.contains("=?")
+}
+
+/// RFC 2047, one word a line. No character is split between two words.
+fn encoded_words(mut text: &str) -> String {
+    let mut words = Vec::new();
+    while let Some((word, rest)) = (1..=WORD_LEN_MAX).rev().find_map(|len| text.split_at_checked(len)) {
+        let encoded = base64_encode(word.as_bytes()).unwrap_or_default();
+        words.push(format!("=?utf-8?B?{}?=", String::from_utf8_lossy(&encoded)));
+        text = rest;
+    }
+    words.join("\r\n ")
+}

@@ -1,0 +1,179 @@
+//! Reads the mailbox that bounces arrive in.
+//!
+//! People may read the same mailbox. So nothing is deleted, and only a bounce that was noted is marked as seen. Every message
+//! that was dealt with gets a keyword, and is not fetched again. A server without keywords is asked for unseen messages instead;
+//! there, only the [`Cursor`] remembers the other mail, which is fetched once more after a restart.
+
+use crate::bounce::Bounce;
+use crate::header::one_line;
+use crate::server::Server;
+use crate::settings::{ImapSettings, MailError, Security};
+use crate::smtp::PATIENCE;
+use crate::unsent::WHY_CHARS_MAX;
+use async_imap::Client;
+use async_imap::error::Error as ImapError;
+use async_imap::types::Flag;
+use futures::TryStreamExt;
+use lettre::transport::smtp::client::AsyncTokioStream;
+use std::fmt::Display;
+use std::time::Duration;
+use tokio::sync::Mutex;
+use tokio::time::{Instant, timeout};
+
+/// The most messages that one [`Inbox::read`] looks at.
+pub const MESSAGES_PER_READ_MAX: usize = 200;
+/// How much of a message is fetched. A report comes first, and the returned mail after it.
+const FETCH_LEN_MAX: usize = 256 << 10;
+/// After this long, a read starts on no further message.
+const READ_TIME_MAX: Duration = Duration::from_secs(60);
+const KEYWORD: &str = "$VestibuleRead";
+
+type Session = async_imap::Session<Box<dyn AsyncTokioStream>>;
+
+/// The mailbox that bounces arrive in. Each read has a connection of its own.
+pub struct Inbox {
+    server: Server,
+    settings: ImapSettings,
+    cursor: Mutex<Cursor>,
+}
+
+/// Walks to the end of the folder, and then returns to the first message that was left. So no message can block later ones.
+#[derive(Default)]
+struct Cursor {
+    /// The server changes this when it numbers the messages anew.
+    uid_validity: Option<u32>,
+    /// The lowest UID that this walk has not looked at.
+    next: u32,
+    first_left: Option<u32>,
+    is_at_end: bool,
+}
+
+impl Inbox {
+    /// Checks the settings, and reads `ca_file`.
+    pub fn new(settings: &ImapSettings) -> Result<Self, MailError> {
+        for (key, value) in [("user", &settings.user), ("password", &settings.password), ("folder", &settings.folder)] {
+            if value.is_empty() || value.contains(char::is_control) {
+                return Err(MailError::setting(key, "must be one line, and not empty"));
+            }
+        }
+        if !settings.folder.is_ascii() {
+            return Err(MailError::setting("folder", "must be ASCII"));
+        }
+        let port = settings.port.unwrap_or(if settings.security == Security::Tls { 993 } else { 143 });
+        let server = Server::new(&settings.host, port, settings.security, settings.ca_file.as_deref(), true)?;
+        Ok(Self { server, settings: settings.clone(), cursor: Mutex::default() })
+    }
+
+    /// Reads up to 200 new messages, oldest first, and returns how many it has dealt with.
+    ///
+    /// A bounce is dealt with when `note` has returned true within [`PATIENCE`]. Otherwise a later read offers it again. It may
+    /// also come again if the connection breaks just after `note`. The future may be dropped at any moment.
+    pub async fn read<F: Future<Output = bool> + Send>(
+        &self,
+        note: impl Fn(Bounce) -> F + Send + Sync,
+    ) -> Result<usize, MailError> {
+        let mut cursor = self.cursor.try_lock().map_err(|_| unreadable("another read is under way"))?;
+        let started_at = Instant::now();
+        let mut session = step(Box::pin(self.log_in())).await?;
+        let folder = step(session.select(&self.settings.folder)).await?;
+        let has_keywords = folder.permanent_flags.contains(&Flag::MayCreate);
+        cursor.start(folder.uid_validity);
+        let uids = step(search(&mut session, cursor.next, has_keywords)).await?;
+        cursor.is_at_end = uids.is_empty();
+
+        let mut dealt_with = 0;
+        for &uid in uids.iter().take(MESSAGES_PER_READ_MAX).take_while(|_| started_at.elapsed() < READ_TIME_MAX) {
+            // The message counts as left until it is dealt with, since any wait below may be the last.
+            let left_before = cursor.first_left;
+            cursor.first_left = left_before.or(Some(uid));
+            cursor.next = uid.saturating_add(1);
+            cursor.is_at_end = uids.last() == Some(&uid);
+
+            let Some(message) = step(fetch(&mut session, uid)).await? else { continue };
+            let mut flags = if has_keywords { vec![KEYWORD] } else { Vec::new() };
+            if let Some(bounce) = Bounce::parse(&message) {
+                if timeout(PATIENCE, note(bounce)).await != Ok(true) {
+                    continue;
+                }
+                flags.push("\\Seen");
+            }
+            if !flags.is_empty() {
+                step(session.run_command_and_check_ok(format!("UID STORE {uid} +FLAGS.SILENT ({})", flags.join(" "))))
+                    .await?;
+            }
+            cursor.first_left = left_before;
+            dealt_with += 1;
+        }
+        // The work is done, whether or not the server says goodbye.
+        let _ = timeout(Duration::from_secs(2), session.logout()).await;
+        Ok(dealt_with)
+    }
+
+    async fn log_in(&self) -> Result<Session, Box<dyn std::error::Error + Send + Sync>> {
+        let mut stream = self.server.connect().await?;
+        if self.server.security == Security::StartTls {
+            let mut client = Client::new(stream);
+            client.read_response().await?;
+            let agreed = client.run_command_and_check_ok("STARTTLS", None).await;
+            agreed.map_err(|error| format!("STARTTLS failed: {error}"))?;
+            // This drops whatever else has arrived without TLS.
+            stream = client.into_inner();
+        }
+        let stream: Box<dyn AsyncTokioStream> = match self.server.security {
+            Security::Tls | Security::StartTls => Box::new(self.server.secure(stream).await?),
+            Security::None => Box::new(stream),
+        };
+        let mut client = Client::new(stream);
+        if self.server.security != Security::StartTls {
+            client.read_response().await?;
+        }
+        // The server's words are left out, since it may quote what it was sent.
+        client.login(&self.settings.user, &self.settings.password).await.map_err(|(error, _)| match error {
+            ImapError::No(_) | ImapError::Bad(_) => "the server refused the user and password".into(),
+            _ => "the connection broke while logging in".into(),
+        })
+    }
+}
+
+impl Cursor {
+    fn start(&mut self, uid_validity: Option<u32>) {
+        if self.uid_validity != uid_validity {
+            *self = Self { uid_validity, ..Self::default() };
+        }
+        if self.is_at_end {
+            self.next = self.first_left.take().unwrap_or(self.next);
+        }
+    }
+}
+
+/// The UIDs from `first` on that are worth a look, in order.
+async fn search(session: &mut Session, first: u32, has_keywords: bool) -> Result<Vec<u32>, ImapError> {
+    // A bounce still counts if a person has opened it first. Other mail that people have read is not fetched.
+    let with_keywords = format!("UNKEYWORD {KEYWORD} OR UNSEEN OR FROM \"mailer-daemon\" FROM \"postmaster\"");
+    let wanted = if has_keywords { &with_keywords } else { "UNSEEN" };
+    let found = session.uid_search(format!("UID {}:* {wanted}", first.max(1))).await?;
+    // The range always holds the last message, even if its UID is below `first`.
+    let mut uids: Vec<_> = found.into_iter().filter(|&uid| uid >= first).collect();
+    uids.sort_unstable();
+    Ok(uids)
+}
+
+/// The start of a message, unless somebody has just deleted it. `PEEK` leaves it unseen.
+async fn fetch(session: &mut Session, uid: u32) -> Result<Option<Vec<u8>>, ImapError> {
+    let mut replies = session.uid_fetch(uid.to_string(), format!("BODY.PEEK[]<0.{FETCH_LEN_MAX}>")).await?;
+    let mut message = None;
+    while let Some(reply) = replies.try_next().await? {
+        if let Some(body) = reply.body().filter(|_| reply.uid == Some(uid)) {
+            message = Some(body.get(..FETCH_LEN_MAX).unwrap_or(body).to_vec());
+        }
+    }
+    Ok(message)
+}
+
+async fn step<T, E: Display>(work: impl Future<Output = Result<T, E>>) -> Result<T, MailError> {
+    timeout(PATIENCE, work).await.map_err(|_| unreadable("the server did not answer in time"))?.map_err(unreadable)
+}
+
+fn unreadable(why: impl Display) -> MailError {
+    MailError::Unreadable(one_line(&why.to_string(), WHY_CHARS_MAX))
+}

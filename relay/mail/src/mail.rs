@@ -1,0 +1,157 @@
+//! A mail, and its form on the wire.
+//!
+//! ```text
+//! mixed ─┬─ alternative ─┬─ text
+//!        │               └─ related ─┬─ html
+//!        └─ attachments              └─ inline parts
+//! ```
+//!
+//! `mixed` and `related` are left out where they would have one child.
+
+use crate::{address, header};
+use lettre::Address;
+use mail_builder::encoders::base64::base64_encode_mime;
+use mail_builder::headers::content_type::ContentType;
+use mail_builder::headers::date::Date;
+use mail_builder::headers::raw::Raw;
+use mail_builder::mime::MimePart;
+use std::io::{self, Write};
+
+/// The longest [`Mail::tag`], in bytes.
+pub const TAG_LEN_MAX: usize = 40;
+/// The header that carries the tag. Most bounces quote it.
+pub(crate) const TAG_HEADER: &str = "X-Vestibule-Tag";
+/// The last second of the year 9999.
+const DATE_SECS_MAX: u64 = 253_402_300_799;
+
+/// One mail to one recipient.
+///
+/// In names and in the subject, line breaks and control characters become spaces. Names are cut at 100 characters, and the
+/// subject at 300.
+#[derive(Debug, Clone)]
+pub struct Mail {
+    /// The part of `Message-ID` before the `@`: up to 200 of `A-Z a-z 0-9 . -`. The same mail sent again has the same id, so
+    /// that the reader's provider shows it once.
+    pub id: String,
+    /// Tells whose mail bounced: up to 40 of `a-z 0-9 -`. Anybody can write a bounce, so a tag should be hard to guess.
+    pub tag: Option<String>,
+    /// When it was written, in seconds since 1970.
+    pub date_secs: u64,
+    /// Its language, such as `de` or `pt-BR`.
+    pub language: String,
+    /// The name beside the address `from` of the settings.
+    pub from_name: String,
+    /// Where answers go. If the address cannot be written in ASCII, the mail goes without it.
+    pub reply_to: Option<String>,
+    /// The recipient's name.
+    pub to_name: Option<String>,
+    /// The recipient's address.
+    pub to: String,
+    /// The subject.
+    pub subject: String,
+    /// The body as plain text.
+    pub text: String,
+    /// The body as HTML.
+    pub html: String,
+    /// Pictures that the HTML shows as `cid:NAME`. A name is up to 75 of `A-Z a-z 0-9 . - _ @`.
+    pub inline: Vec<Part>,
+    /// Files that go with it.
+    pub attachments: Vec<Part>,
+}
+
+/// A picture or a file in a mail.
+#[derive(Debug, Clone)]
+pub struct Part {
+    /// The name of the file.
+    pub name: String,
+    /// Such as `application/pdf`, or `text/calendar; charset=utf-8`.
+    pub media_type: &'static str,
+    /// The content. It arrives byte for byte.
+    pub bytes: Vec<u8>,
+}
+
+impl Mail {
+    /// The message, in lines of at most 998 bytes. It is ASCII, unless `to` is not.
+    pub(crate) fn to_mime(&self, from: &Address, to: &Address) -> io::Result<Vec<u8>> {
+        self.check().map_err(io::Error::other)?;
+        let mut out = Vec::new();
+        let mut put = |name: &str, value: &str| write!(out, "{name}: {value}\r\n");
+        // The tag comes first, because some bounces quote only the first lines.
+        if let Some(tag) = &self.tag {
+            put(TAG_HEADER, tag)?;
+        }
+        put("Message-ID", &format!("<{}@{}>", self.id, from.domain()))?;
+        put("Date", &Date::from(self.date_secs).to_rfc822())?;
+        put("From", &header::mailbox(&self.from_name, from))?;
+        put("To", &header::mailbox(self.to_name.as_deref().unwrap_or_default(), to))?;
+        if let Some(reply_to) = self.reply_to.as_deref().and_then(address::parse_ascii) {
+            put("Reply-To", &header::mailbox("", &reply_to))?;
+        }
+        put("Subject", &header::subject(&self.subject))?;
+        put("Auto-Submitted", "auto-generated")?;
+        put("Content-Language", &self.language)?;
+        put("MIME-Version", "1.0")?;
+        self.body()?.write_part(&mut out)?;
+        Ok(out)
+    }
+
+    /// Checks the fields that go into headers as they are.
+    fn check(&self) -> Result<(), &'static str> {
+        let is_media_type = |part: &Part| is_made_of(part.media_type, 200, b"/+.-_;= ");
+        let rules = [
+            (is_made_of(&self.id, 200, b".-") && !self.id.split('.').any(str::is_empty), "its id is not valid"),
+            (self.tag.as_deref().is_none_or(is_tag), "its tag is not valid"),
+            (self.date_secs <= DATE_SECS_MAX, "its date is not valid"),
+            (is_made_of(&self.language, 35, b"-"), "its language is not valid"),
+            (self.inline.iter().all(|part| is_made_of(&part.name, 75, b".-_@")), "a picture's name is not valid"),
+            (self.inline.iter().chain(&self.attachments).all(is_media_type), "a media type is not valid"),
+        ];
+        rules.into_iter().try_for_each(|(holds, problem)| if holds { Ok(()) } else { Err(problem) })
+    }
+
+    fn body(&self) -> io::Result<MimePart<'static>> {
+        let mut html = MimePart::new("text/html", clean_lines(&self.html));
+        if !self.inline.is_empty() {
+            html = MimePart::new(ContentType::new("multipart/related").attribute("type", "text/html"), vec![html]);
+            for part in &self.inline {
+                html.add_part(part.to_mime("inline")?.header("Content-ID", Raw::new(format!("<{}>", part.name))));
+            }
+        }
+        let text = MimePart::new("text/plain", clean_lines(&self.text));
+        let mut body = MimePart::new("multipart/alternative", vec![text, html]);
+        if !self.attachments.is_empty() {
+            body = MimePart::new("multipart/mixed", vec![body]);
+            for part in &self.attachments {
+                body.add_part(part.to_mime("attachment")?);
+            }
+        }
+        Ok(body)
+    }
+}
+
+impl Part {
+    /// Always in base64. Left to itself, mail-builder sends a `text/*` file as it is, with any control characters.
+    fn to_mime(&self, disposition: &str) -> io::Result<MimePart<'static>> {
+        let mut encoded = Vec::new();
+        base64_encode_mime(&self.bytes, &mut encoded, false)?;
+        let disposition = Raw::new(format!("{disposition}; {}", header::filename(&self.name)));
+        Ok(MimePart::new(self.media_type, encoded)
+            .header("Content-Disposition", disposition)
+            .transfer_encoding("base64"))
+    }
+}
+
+pub(crate) fn is_tag(text: &str) -> bool {
+    is_made_of(text, TAG_LEN_MAX, b"-") && !text.bytes().any(|byte| byte.is_ascii_uppercase())
+}
+
+/// Whether `text` is not empty, not too long, and has only ASCII letters, digits and `others`.
+fn is_made_of(text: &str, len_max: usize, others: &[u8]) -> bool {
+    (1..=len_max).contains(&text.len())
+        && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || others.contains(&byte))
+}
+
+/// Servers disagree on whether a lone carriage return ends a line, and so on where a mail ends. mail-builder would pass it on.
+fn clean_lines(text: &str) -> String {
+    text.replace("\r\n", "\n").replace('\r', "\n").replace(|c: char| c.is_control() && c != '\n' && c != '\t', " ")
+}

@@ -1,0 +1,182 @@
+//! Sends mail, one at a time on each connection.
+//!
+//! A send owns its connection, and puts it back only after the server has taken the mail. So a send that fails or is dropped
+//! closes its connection, and no later mail can read a reply that was meant for this one. lettre's own pool does not promise that.
+
+use crate::address;
+use crate::mail::{Mail, TAG_LEN_MAX};
+use crate::server::Server;
+use crate::settings::{MailError, Security, SmtpSettings};
+use crate::unsent::Unsent;
+use lettre::Address;
+use lettre::transport::smtp::authentication::{Credentials, Mechanism};
+use lettre::transport::smtp::client::{AsyncSmtpConnection, AsyncTokioStream, TlsParameters};
+use lettre::transport::smtp::commands;
+use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter, MailParameter};
+use lettre::transport::smtp::response::Response;
+use parking_lot::Mutex;
+use std::time::Duration;
+use tokio::time::{Instant, timeout};
+
+/// How long a send may take, and each step of reading the mailbox.
+pub const PATIENCE: Duration = Duration::from_secs(30);
+/// A connection that has been idle for longer is not tried: servers and firewalls forget them.
+const IDLE_MAX: Duration = Duration::from_secs(30);
+/// How long an idle connection has to show that it is alive. The rest of the time is for a new one.
+const IDLE_PATIENCE: Duration = Duration::from_secs(5);
+const CONNECTIONS_MAX: usize = 64;
+/// A local part has at most 64 bytes, with the plus sign and the tag.
+const BOUNCES_LOCAL_LEN_MAX: usize = 64 - 1 - TAG_LEN_MAX;
+
+/// Hands mail to the operator's server. It connects when there is something to send.
+pub struct Smtp {
+    server: Server,
+    starttls: Option<TlsParameters>,
+    hello: ClientId,
+    credentials: Option<Credentials>,
+    from: Address,
+    bounces_to: Option<Address>,
+    connections: usize,
+    /// With the time of their last use, the latest last.
+    idle: Mutex<Vec<(AsyncSmtpConnection, Instant)>>,
+}
+
+impl Smtp {
+    /// Checks the settings, and reads `ca_file`.
+    pub fn new(settings: &SmtpSettings) -> Result<Self, MailError> {
+        let credentials = match (&settings.user, &settings.password) {
+            (Some(user), Some(password)) => Some(Credentials::new(user.clone(), password.clone())),
+            (None, None) => None,
+            _ => return Err(MailError::setting("user", "and `password` must be set together")),
+        };
+        let port = settings.port.unwrap_or(match settings.security {
+            Security::Tls => 465,
+            Security::StartTls => 587,
+            Security::None => 25,
+        });
+        let ca_file = settings.ca_file.as_deref();
+        let server = Server::new(&settings.host, port, settings.security, ca_file, credentials.is_some())?;
+        let starttls = (settings.security == Security::StartTls).then(|| server.tls_parameters()).transpose()?;
+
+        let from = own_address("from", &settings.from)?;
+        let bounces_to = settings.bounces_to.as_deref().map(|text| own_address("bounces_to", text)).transpose()?;
+        if bounces_to.as_ref().is_some_and(|address| address.user().len() > BOUNCES_LOCAL_LEN_MAX) {
+            let problem = format!("may have {BOUNCES_LOCAL_LEN_MAX} characters before the @, to leave room for a tag");
+            return Err(MailError::setting("bounces_to", problem));
+        }
+        let hello = address::ascii_domain(settings.hello.as_deref().unwrap_or(from.domain()))
+            .map(ClientId::Domain)
+            .ok_or_else(|| MailError::setting("hello", "must be a domain name"))?;
+        let connections = settings.connections;
+        if !(1..=CONNECTIONS_MAX).contains(&connections) {
+            return Err(MailError::setting("connections", format!("must be from 1 to {CONNECTIONS_MAX}")));
+        }
+        Ok(Self { server, starttls, hello, credentials, from, bounces_to, connections, idle: Mutex::default() })
+    }
+
+    /// How many sends the caller may run at a time.
+    pub fn connections(&self) -> usize {
+        self.connections
+    }
+
+    /// Returns when the server has taken the mail, or within [`PATIENCE`]. The future may be dropped at any moment.
+    pub async fn send(&self, mail: &Mail) -> Result<(), Unsent> {
+        let to = address::parse(&mail.to).ok_or_else(|| Unsent::Bounced("it is not a mail address".to_owned()))?;
+        let message = mail.to_mime(&self.from, &to).map_err(|error| Unsent::Refused(error.to_string()))?;
+        let sender = match (&self.bounces_to, &mail.tag) {
+            // Both halves have been checked, and so has their length.
+            (Some(base), Some(tag)) => Address::new_dangerous(format!("{}+{tag}", base.user()), base.domain()),
+            (Some(base), None) => base.clone(),
+            (None, _) => self.from.clone(),
+        };
+        // Boxed, because the state of a TLS handshake would make every caller's future many kilobytes larger.
+        let sent = timeout(PATIENCE, Box::pin(self.deliver(&sender, &to, &message))).await;
+        sent.unwrap_or_else(|_| Err(Unsent::later("the server did not answer in time")))
+    }
+
+    async fn deliver(&self, sender: &Address, to: &Address, message: &[u8]) -> Result<(), Unsent> {
+        let mut connection = self.begin(sender, to).await?;
+        let recipient = commands::Rcpt::new(to.clone(), Vec::new());
+        expect(connection.command(recipient).await.map_err(Unsent::of_recipient)?, &[250, 251, 252])?;
+        expect(connection.command(commands::Data).await.map_err(Unsent::of_server)?, &[354])?;
+        expect(connection.message(message).await.map_err(Unsent::of_message)?, &[250])?;
+
+        let mut idle = self.idle.lock();
+        if idle.len() < self.connections {
+            idle.push((connection, Instant::now()));
+        }
+        Ok(())
+    }
+
+    /// A connection on which the server has accepted the sender.
+    async fn begin(&self, sender: &Address, to: &Address) -> Result<AsyncSmtpConnection, Unsent> {
+        // The server may have closed an idle connection. Nothing of the mail has gone yet, so starting again is safe.
+        if let Some(mut connection) = self.take_idle()
+            && let Ok(Ok(())) = timeout(IDLE_PATIENCE, name_sender(&mut connection, sender, to)).await
+        {
+            return Ok(connection);
+        }
+        let mut connection = self.connect().await?;
+        name_sender(&mut connection, sender, to).await?;
+        Ok(connection)
+    }
+
+    fn take_idle(&self) -> Option<AsyncSmtpConnection> {
+        let mut idle = self.idle.lock();
+        idle.retain(|(_, used_at)| used_at.elapsed() < IDLE_MAX);
+        idle.pop().map(|(connection, _)| connection)
+    }
+
+    async fn connect(&self) -> Result<AsyncSmtpConnection, Unsent> {
+        let unreachable = |error| Unsent::later(format_args!("the server cannot be reached: {error}"));
+        let stream = self.server.connect().await.map_err(unreachable)?;
+        let stream: Box<dyn AsyncTokioStream> = match self.server.security {
+            Security::Tls => Box::new(self.server.secure(stream).await.map_err(unreachable)?),
+            Security::StartTls | Security::None => Box::new(stream),
+        };
+        let mut connection =
+            AsyncSmtpConnection::connect_with_transport(stream, &self.hello).await.map_err(Unsent::of_server)?;
+        if let Some(tls) = &self.starttls {
+            if !connection.can_starttls() {
+                return Err(Unsent::later("the server does not offer STARTTLS"));
+            }
+            connection.starttls(tls.clone(), &self.hello).await.map_err(Unsent::of_server)?;
+        }
+        if let Some(credentials) = &self.credentials {
+            let reply = connection.auth(&[Mechanism::Plain, Mechanism::Login], credentials).await;
+            // Only the code is kept, since a server may quote what it was sent.
+            reply.map_err(|error| match error.status() {
+                Some(code) => Unsent::later(format_args!("the server answered {code} to the user and password")),
+                None => Unsent::later(format_args!("logging in failed: {error}")),
+            })?;
+        }
+        Ok(connection)
+    }
+}
+
+/// Sends `MAIL FROM`, which also has to announce a recipient that is not ASCII.
+async fn name_sender(connection: &mut AsyncSmtpConnection, sender: &Address, to: &Address) -> Result<(), Unsent> {
+    let mut parameters = Vec::new();
+    if !to.user().is_ascii() {
+        if !connection.server_info().supports_feature(Extension::SmtpUtfEight) {
+            let why = "the address is not ASCII before the @, and the mail server does not support that (SMTPUTF8)";
+            return Err(Unsent::Bounced(why.to_owned()));
+        }
+        parameters = vec![MailParameter::SmtpUtfEight, MailParameter::Body(MailBodyParameter::EightBitMime)];
+    }
+    let command = commands::Mail::new(Some(sender.clone()), parameters);
+    expect(connection.command(command).await.map_err(Unsent::of_server)?, &[250])
+}
+
+/// lettre takes any 2xx or 3xx for a yes. The wrong one means that the two sides are out of step.
+fn expect(reply: Response, codes: &[u16]) -> Result<(), Unsent> {
+    if codes.iter().any(|&code| reply.has_code(code)) {
+        return Ok(());
+    }
+    Err(Unsent::later(format_args!("the server answered {} out of turn", reply.code())))
+}
+
+fn own_address(key: &'static str, text: &str) -> Result<Address, MailError> {
+    address::parse_ascii(text)
+        .ok_or_else(|| MailError::setting(key, "must be an address such as tickets@house.example, without a name"))
+}

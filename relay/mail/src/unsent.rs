@@ -1,0 +1,176 @@
+//! What a server's refusal means for the mail.
+//!
+//! SMTP calls every 5xx reply permanent. But many are about us: a wrong password, a sender that is not verified, a blocked IP
+//! address. An operator can mend those, and no buyer should lose a ticket over them. So in doubt the answer is `Later`.
+
+use crate::header::one_line;
+use lettre::transport::smtp::Error as SmtpError;
+use std::error::Error;
+use std::fmt::Display;
+
+/// The longest reason that is handed on.
+pub(crate) const WHY_CHARS_MAX: usize = 200;
+
+/// Parts of words that show that a refusal is about our account, our address or our machine.
+const ABOUT_US: &[&str] = &[
+    "relay",
+    "auth",
+    "login",
+    "log in",
+    "credential",
+    "sender",
+    "sendas",
+    "from address",
+    "not verified",
+    "unverified",
+    "spf",
+    "dkim",
+    "dmarc",
+    "tls",
+    "helo",
+    "client host",
+    "your ip",
+    "reverse dns",
+    "blacklist",
+    "black list",
+    "blocklist",
+    "block list",
+    "spamhaus",
+    "reputation",
+    "rcpthosts",
+    "sending",
+    "rate limit",
+    "too many",
+    "submissionquota",
+];
+/// These are about us when the server has not yet seen the message. Afterwards they are about its content.
+const ABOUT_POLICY: &[&str] = &["spam", "blocked", "banned", "policy", "denied", "prohibit", "not permitted", "listed"];
+
+/// Why a mail was not sent. The reason is one line of up to 200 characters.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum Unsent {
+    /// Time or an operator can mend it. If the connection broke at the very end, the server may have the mail all the same.
+    #[error("it cannot be sent now: {0}")]
+    Later(String),
+    /// This recipient can never get it.
+    #[error("the recipient cannot get it: {0}")]
+    Bounced(String),
+    /// This message will never be taken: for its size, its content, or a field of the [`Mail`](crate::Mail) that is not valid.
+    #[error("it was refused: {0}")]
+    Refused(String),
+}
+
+impl Unsent {
+    pub(crate) fn later(why: impl Display) -> Self {
+        Self::Later(one_line(&why.to_string(), WHY_CHARS_MAX))
+    }
+
+    /// A failure before the recipient was named, or one that says nothing about this mail.
+    pub(crate) fn of_server(error: SmtpError) -> Self {
+        Self::judge(&error, |_| Self::Later)
+    }
+
+    /// A failure in reply to `RCPT`.
+    pub(crate) fn of_recipient(error: SmtpError) -> Self {
+        Self::judge(&error, |reply| if reply.blames_recipient() { Self::Bounced } else { Self::Later })
+    }
+
+    /// A failure in reply to the message itself.
+    pub(crate) fn of_message(error: SmtpError) -> Self {
+        Self::judge(&error, |reply| if reply.blames_message() { Self::Refused } else { Self::Later })
+    }
+
+    fn judge(error: &SmtpError, kind: impl Fn(&Reply<'_>) -> fn(String) -> Self) -> Self {
+        let Some(code) = error.status().map(u16::from) else { return Self::later(error) };
+        let text = error.source().map(ToString::to_string).unwrap_or_default();
+        kind(&Reply { code, text: &text })(one_line(&format!("{code} {text}"), WHY_CHARS_MAX))
+    }
+}
+
+struct Reply<'a> {
+    code: u16,
+    text: &'a str,
+}
+
+impl Reply<'_> {
+    fn blames_recipient(&self) -> bool {
+        match self.status() {
+            _ if self.code < 500 => false,
+            // Whatever the words: Postfix says "User unknown in relay recipient table".
+            Some((1, 1..=3 | 10)) => true,
+            // These two are about the sender's address.
+            Some((1, 7 | 8)) => false,
+            Some((1 | 2, _)) => !self.mentions(ABOUT_US),
+            None | Some((0 | 5, 0)) => {
+                matches!(self.code, 501 | 550 | 551 | 553 | 556)
+                    && !self.mentions(ABOUT_US)
+                    && !self.mentions(ABOUT_POLICY)
+            }
+            Some(_) => false,
+        }
+    }
+
+    fn blames_message(&self) -> bool {
+        match (self.code, self.status()) {
+            (..550, _) | (_, Some((1, 7 | 8) | (7, 8 | 20..=27))) => false,
+            (552, _) | (_, Some((3, 4) | (2, 3))) => true,
+            _ => !self.mentions(ABOUT_US),
+        }
+    }
+
+    /// The subject and the detail of a status such as `5.1.1` (RFC 3463).
+    fn status(&self) -> Option<(u16, u16)> {
+        let (subject, detail) = self.text.split_whitespace().next()?.strip_prefix("5.")?.split_once('.')?;
+        Some((subject.parse().ok()?, detail.parse().ok()?))
+    }
+
+    /// Addresses do not count: the recipient may be `author@relay.example`.
+    fn mentions(&self, parts: &[&str]) -> bool {
+        let words: Vec<_> = self.text.split_whitespace().filter(|word| !word.contains('@')).collect();
+        let text = words.join(" ").to_ascii_lowercase();
+        parts.iter().any(|part| text.contains(part))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn reply(line: &str) -> Reply<'_> {
+        Reply { code: line[..3].parse().unwrap(), text: &line[4..] }
+    }
+
+    #[test]
+    fn only_a_refusal_about_the_recipient_is_a_bounce() {
+        for (line, is_bounce) in [
+            ("550 5.1.1 <a@b.example>: Recipient address rejected: User unknown in relay recipient table", true),
+            ("552 5.2.2 Mailbox full", true),
+            ("550 <author@relay.example> no such user", true),
+            ("550 5.5.0 Requested action not taken: mailbox unavailable", true),
+            ("450 4.1.1 Try again", false),
+            ("550 relay not permitted", false),
+            ("554 5.7.1 <a@b.example>: Relay access denied", false),
+            ("550 5.1.0 <t@house.example>: Sender address rejected: User unknown", false),
+            ("553 5.1.8 Domain does not exist", false),
+            ("553 sorry, that domain isn't in my list of allowed rcpthosts", false),
+            ("550 Administrative prohibition", false),
+            ("530 Authentication required", false),
+        ] {
+            assert_eq!(reply(line).blames_recipient(), is_bounce, "{line}");
+        }
+    }
+
+    #[test]
+    fn only_a_refusal_about_the_message_is_final() {
+        for (line, is_final) in [
+            ("552 5.3.4 Message size exceeds fixed limit", true),
+            ("554 5.7.1 Message rejected as spam", true),
+            ("451 4.3.0 Queue file write error", false),
+            ("554 Message rejected: Email address is not verified.", false),
+            ("550 5.4.5 Daily user sending limit exceeded.", false),
+            ("550 5.7.26 This mail is not accepted", false),
+        ] {
+            assert_eq!(reply(line).blames_message(), is_final, "{line}");
+        }
+    }
+}

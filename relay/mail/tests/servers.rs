@@ -1,0 +1,256 @@
+//! Sends to aiosmtpd and to a fake in trouble, and reads from Dovecot.
+#![cfg(test)]
+
+use futures::FutureExt;
+use mail_parser::{MessageParser, MimeHeaders};
+use parking_lot::Mutex;
+use std::time::Duration;
+use tempfile::NamedTempFile;
+use vestibule_mail::{Bounce, Inbox, Mail, MailError, Part, Smtp, SmtpSettings, Unsent};
+use vestibule_servers::{FakeSmtp, ImapServer, Received, SmtpServer, Trouble};
+
+const PLAIN: &str = "security = 'none'";
+
+fn smtp(port: u16, more: &str) -> Smtp {
+    let table = format!("host = '127.0.0.1'\nport = {port}\nfrom = 'tickets@house.example'\n{more}");
+    Smtp::new(&toml::from_str(&table).unwrap()).unwrap()
+}
+
+fn inbox(port: u16, password: &str, more: &str) -> Inbox {
+    let table = format!("host = '127.0.0.1'\nport = {port}\nuser = 'bounces'\npassword = '{password}'\n{more}");
+    Inbox::new(&toml::from_str(&table).unwrap()).unwrap()
+}
+
+fn mail(to: &str) -> Mail {
+    Mail {
+        id: "order.1".into(),
+        tag: Some("o-1".into()),
+        date_secs: 1_800_000_000,
+        language: "de".into(),
+        from_name: "Bühne am Fluss".into(),
+        reply_to: Some("kasse@bühne.example".into()),
+        to_name: Some("Ann \"Annie\" Lee".into()),
+        to: to.into(),
+        subject: "Ihre Karten für „Die Zauberflöte“ am Sonnabend, 魔笛 🎭".into(),
+        text: format!("Grüße\n.\n{}", "long ".repeat(500).trim()),
+        html: "<img src=\"cid:code.png\">".into(),
+        inline: vec![Part { name: "code.png".into(), media_type: "image/png", bytes: (0..=255).collect() }],
+        attachments: vec![Part { name: "Flöte 1.ics".into(), media_type: "text/calendar", bytes: b"a\rb\n".into() }],
+    }
+}
+
+/// A certificate for loopback, its key, and a file that holds the certificate.
+fn certificate() -> (String, String, NamedTempFile) {
+    let made = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).unwrap();
+    let file = NamedTempFile::new().unwrap();
+    std::fs::write(&file, made.cert.pem()).unwrap();
+    (made.cert.pem(), made.signing_key.serialize_pem(), file)
+}
+
+fn assert_safe_lines(raw: &[u8]) {
+    for line in str::from_utf8(raw).unwrap().split("\r\n") {
+        assert!(line.len() <= 998 && line.chars().all(|c| matches!(c, ' '..='~' | '\t')), "{line:?}");
+    }
+}
+
+/// How many messages were dealt with, and the bounces that were offered.
+async fn read(inbox: &Inbox, is_noted: bool) -> (usize, Vec<Bounce>) {
+    let offered = Mutex::new(Vec::new());
+    let note = |bounce| {
+        offered.lock().push(bounce);
+        async move { is_noted }
+    };
+    // `boxed` takes only a future that is `Send`.
+    let count = inbox.read(note).boxed().await.unwrap();
+    (count, offered.into_inner())
+}
+
+#[tokio::test]
+async fn a_mail_arrives_as_it_was_written() {
+    let Some(server) = SmtpServer::start().await else { return };
+    let mail = mail("ann@bücher.example");
+    smtp(server.port(), &format!("{PLAIN}\nbounces_to = 'back@house.example'")).send(&mail).boxed().await.unwrap();
+    smtp(server.port(), PLAIN).send(&mail).await.unwrap();
+
+    let [got, untagged] = &server.mails()[..] else { panic!("two were sent") };
+    assert_eq!((&*got.sender, &*got.recipient), ("back+o-1@house.example", "ann@xn--bcher-kva.example"));
+    assert_eq!(untagged.sender, "tickets@house.example");
+    assert_safe_lines(&got.raw);
+    let message = MessageParser::default().parse(&got.raw).unwrap();
+    assert_eq!(message.message_id(), Some("order.1@house.example"));
+    assert_eq!(message.date().unwrap().to_timestamp(), 1_800_000_000);
+    assert_eq!(message.subject(), Some(&*mail.subject));
+    assert_eq!(message.from().unwrap().first().unwrap().name(), Some(&*mail.from_name));
+    assert_eq!(message.to().unwrap().first().unwrap().name(), mail.to_name.as_deref());
+    assert_eq!(message.reply_to().unwrap().first().unwrap().address(), Some("kasse@xn--bhne-0ra.example"));
+    assert_eq!(message.header_raw("Auto-Submitted").unwrap().trim(), "auto-generated");
+    assert_eq!(message.body_text(0).unwrap().replace("\r\n", "\n"), mail.text);
+    assert_eq!(message.body_html(0).unwrap(), mail.html);
+    let [picture, file] = message.attachments().collect::<Vec<_>>()[..] else { panic!("two parts were sent") };
+    assert_eq!((picture.content_id(), picture.contents()), (Some("code.png"), &*mail.inline[0].bytes));
+    assert_eq!((file.attachment_name(), file.contents()), (Some("Flöte 1.ics"), &*mail.attachments[0].bytes));
+}
+
+#[tokio::test]
+async fn typed_text_makes_no_header_and_no_recipient() {
+    let Some(server) = SmtpServer::start().await else { return };
+    let smtp = smtp(server.port(), PLAIN);
+    let long = ["\"".repeat(3000), "🎭".repeat(3000)];
+    let short = ["a\r\nBcc: b@mail.example", "é\" <b@mail.example>, \"", "=?utf-8?Q?=0D=0A?=", "a\r.\r\0\r\n\n\\", ""];
+    for text in long.iter().map(String::as_str).chain(short) {
+        let mut mail = mail("ann@mail.example");
+        for field in [&mut mail.subject, &mut mail.from_name, &mut mail.text, &mut mail.attachments[0].name] {
+            *field = text.to_owned();
+        }
+        (mail.to_name, mail.reply_to) = (Some(text.to_owned()), Some(text.to_owned()));
+        smtp.send(&mail).await.unwrap();
+
+        let got = server.mails().pop().unwrap();
+        assert_safe_lines(&got.raw);
+        let message = MessageParser::default().parse(&got.raw).unwrap();
+        assert_eq!(message.headers().len(), 10, "{text:?}");
+        assert!(!message.subject().unwrap_or_default().contains(char::is_control));
+        let recipients: Vec<_> = message.to().unwrap().iter().map(|to| to.address()).collect();
+        assert_eq!(recipients, [Some("ann@mail.example")], "{text:?}");
+
+        let refused = smtp.send(&Mail { id: text.to_owned(), ..mail.clone() }).await;
+        assert!(matches!(refused, Err(Unsent::Refused(_))), "{text:?}");
+        let bounced = smtp.send(&Mail { to: text.to_owned(), ..mail }).await;
+        assert!(matches!(bounced, Err(Unsent::Bounced(_))), "{text:?}");
+    }
+}
+
+#[tokio::test]
+async fn a_refusal_says_what_to_do_next() {
+    let Some(server) = SmtpServer::start().await else { return };
+    let smtp = smtp(server.port(), PLAIN);
+    let unsent = async |to| smtp.send(&mail(to)).await.unwrap_err();
+    assert_eq!(unsent("nobody@mail.example").await, Unsent::Bounced("550 5.1.1 No such user".into()));
+    assert_eq!(unsent("busy@mail.example").await, Unsent::Later("450 4.2.0 Try again later".into()));
+    assert_eq!(unsent("foreign@mail.example").await, Unsent::Later("550 5.7.1 Relaying denied".into()));
+    assert_eq!(unsent("picky@mail.example").await, Unsent::Refused("554 5.6.0 Content refused".into()));
+    assert!(matches!(unsent("jörg@mail.example").await, Unsent::Bounced(why) if why.contains("SMTPUTF8")));
+    assert_eq!(server.mails(), []);
+}
+
+#[tokio::test]
+async fn tls_needs_a_trusted_server_and_the_right_password() {
+    let (certificate, key, file) = certificate();
+    let Some(server) = SmtpServer::start_secured(&certificate, &key).await else { return };
+    let (mail, trust) = (mail("jörg@mail.example"), format!("ca_file = {:?}", file.path()));
+    for (port, security) in [(server.port(), "starttls"), (server.tls_port(), "tls")] {
+        let send = async |password: &str, trust: &str| {
+            let more = format!("security = '{security}'\nuser = '{}'\npassword = '{password}'\n{trust}", server.user());
+            smtp(port, &more).send(&mail).await
+        };
+        assert_eq!(send(server.password(), &trust).await, Ok(()));
+        assert!(matches!(send("wrong", &trust).await, Err(Unsent::Later(why)) if why.contains("535")));
+        assert!(matches!(send(server.password(), "").await, Err(Unsent::Later(why)) if why.contains("certificate")));
+    }
+    assert_eq!(server.mails().iter().map(|got| &got.recipient).collect::<Vec<_>>(), [&mail.to; 2]);
+
+    let plain = FakeSmtp::start().await;
+    assert_eq!(
+        smtp(plain.port(), "").send(&mail).await,
+        Err(Unsent::Later("the server does not offer STARTTLS".into()))
+    );
+}
+
+#[test]
+fn settings_are_checked_before_anything_is_sent() {
+    let parse =
+        |more: &str| toml::from_str::<SmtpSettings>(&format!("host = 'mx.example'\nfrom = 'a@b.example'\n{more}"));
+    assert!(parse("pasword = 'x'").is_err());
+    assert_eq!(Smtp::new(&parse(PLAIN).unwrap()).unwrap().connections(), 4);
+    for (more, wrong) in [
+        ("security = 'none'\nuser = 'a'\npassword = 'secret'", "security"),
+        ("password = 'secret'", "user"),
+        ("connections = 65", "connections"),
+        ("hello = 'a b'", "hello"),
+        ("bounces_to = 'Back <back@b.example>'", "bounces_to"),
+    ] {
+        let settings = parse(more).unwrap();
+        assert!(!format!("{settings:?}").contains("secret"));
+        assert!(matches!(Smtp::new(&settings), Err(MailError::Setting { key, .. }) if key == wrong), "{more}");
+    }
+}
+
+#[tokio::test]
+async fn every_trouble_is_for_later() {
+    let server = FakeSmtp::start().await;
+    let (smtp, mail) = (smtp(server.port(), PLAIN), mail("ann@mail.example"));
+    for trouble in [Trouble::Killed, Trouble::Full, Trouble::Wrong, Trouble::Wrong, Trouble::Wrong] {
+        smtp.send(&mail).await.unwrap();
+        server.trouble(Some(trouble));
+        assert!(matches!(smtp.send(&mail).await, Err(Unsent::Later(_))), "{trouble:?}");
+        server.trouble(None);
+    }
+    assert_eq!(server.mails().len(), 5);
+    assert_eq!(server.mails()[0].message_id, "order.1@house.example");
+
+    server.trouble(Some(Trouble::Slow));
+    tokio::time::pause();
+    assert_eq!(smtp.send(&mail).await, Err(Unsent::Later("the server did not answer in time".into())));
+}
+
+#[tokio::test]
+async fn a_connection_that_was_cut_while_idle_is_no_failure() {
+    let server = FakeSmtp::start().await;
+    let (smtp, mail) = (smtp(server.port(), PLAIN), mail("ann@mail.example"));
+    smtp.send(&mail).await.unwrap();
+    server.trouble(Some(Trouble::Killed));
+    tokio::time::sleep(Duration::from_millis(20)).await;
+    server.trouble(None);
+    smtp.send(&mail).await.unwrap();
+    assert_eq!(server.mails().len(), 2);
+}
+
+#[tokio::test]
+async fn the_reply_to_a_dropped_send_is_not_taken_for_the_next() {
+    let server = FakeSmtp::start().await;
+    let (smtp, first) = (smtp(server.port(), PLAIN), mail("ann@mail.example"));
+    smtp.send(&first).await.unwrap();
+    server.trouble(Some(Trouble::Slow));
+    tokio::time::timeout(Duration::from_millis(50), smtp.send(&first)).await.unwrap_err();
+    server.trouble(None);
+    assert!(matches!(smtp.send(&mail("nobody@mail.example")).await, Err(Unsent::Bounced(_))));
+    assert_eq!(server.mails().len(), 1);
+}
+
+#[tokio::test]
+async fn a_bounce_is_read_until_it_is_noted_and_other_mail_stays_unread() {
+    let (Some(sent), Some(server)) = (SmtpServer::start().await, ImapServer::start().await) else { return };
+    let mut mail = mail("ann@mail.example");
+    mail.attachments[0].bytes = vec![7; 300_000];
+    smtp(sent.port(), PLAIN).send(&mail).await.unwrap();
+    server.deliver(&sent.mails()[0].bounce());
+    for _ in 0..205 {
+        server.deliver(b"From: bob@mail.example\r\nSubject: A question\r\n\r\nIs there a lift?\r\n");
+    }
+    let bounce =
+        Bounce { tag: "o-1".into(), address: Some("ann@mail.example".into()), why: "550 5.1.1 User unknown".into() };
+
+    let first = inbox(server.port(), server.password(), PLAIN);
+    assert_eq!(read(&first, false).await, (199, vec![bounce.clone()]));
+    assert_eq!(read(&first, false).await, (6, vec![]));
+    assert_eq!(server.unseen(), 206);
+    assert_eq!(read(&first, true).await, (1, vec![bounce]));
+    assert_eq!(read(&first, true).await, (0, vec![]));
+    assert_eq!(read(&inbox(server.port(), server.password(), PLAIN), true).await, (0, vec![]));
+    assert_eq!(server.unseen(), 205);
+}
+
+#[tokio::test]
+async fn the_mailbox_is_read_over_tls() {
+    let (certificate, key, file) = certificate();
+    let Some(server) = ImapServer::start_secured(&certificate, &key).await else { return };
+    let trust = format!("ca_file = {:?}", file.path());
+    let got = Received { sender: "back+o-2@house.example".into(), recipient: "ann@mail.example".into(), raw: vec![] };
+    for (port, security) in [(server.port(), "security = 'starttls'"), (server.tls_port(), "security = 'tls'")] {
+        server.deliver(&got.bounce());
+        inbox(port, server.password(), security).read(|_| async { true }).await.unwrap_err();
+        assert_eq!(read(&inbox(port, server.password(), &format!("{security}\n{trust}")), true).await.1[0].tag, "o-2");
+    }
+    let refused = inbox(server.port(), "wrong", &trust).read(|_| async { true }).await;
+    assert_eq!(refused, Err(MailError::Unreadable("the server refused the user and password".into())));
+}
