@@ -69,6 +69,10 @@ codes! {
     404 NoSuchNode "no_such_node" "There is no such node.";
     404 NoSuchGroup "no_such_group" "There is no such group.";
     404 NoSuchSink "no_such_sink" "There is no such sink.";
+    404 NoSuchDelivery "no_such_delivery" "There is no such delivery, or it is no longer in the log.";
+    404 NoSuchEndpoint "no_such_endpoint" "There is no such endpoint for webhooks.";
+    409 NotLeased "not_leased" "Another relay serves the sink.";
+    409 NotRelayed "not_relayed" "No relay sends this.";
     404 NoSuchSignIn "no_such_sign_in" "The link has been used, or has ended.";
     404 NoReceipt "no_receipt" "The ticket takes part in no draw so far.";
     404 NotFound "not_found" "There is nothing at this path.";
@@ -194,6 +198,8 @@ impl Code {
             Refusal::NoSuchNode => Self::NoSuchNode,
             Refusal::NoSuchGroup => Self::NoSuchGroup,
             Refusal::NoSuchSink => Self::NoSuchSink,
+            Refusal::NoSuchDelivery => Self::NoSuchDelivery,
+            Refusal::NotLeased => Self::NotLeased,
             Refusal::NoSuchSignIn => Self::NoSuchSignIn,
             Refusal::AlreadyExists => Self::AlreadyExists,
             Refusal::VersionMismatch { .. } => Self::VersionMismatch,

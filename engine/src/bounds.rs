@@ -38,10 +38,24 @@ pub(crate) struct Bounds {
     pub(crate) waitlist_len_max: usize,
     /// The most offers that one step makes, so that no step takes long.
     pub(crate) offers_per_step: usize,
-    /// The most waitlist entries that one step ends once the line is closed, so that no step takes long.
+    /// The most waitlist entries that one step ends once the line is closed, and the most contacts that it removes, so that no step takes long.
     pub(crate) ended_per_step: usize,
     /// How many orders one step pays back once their showtime is called off, so that no step takes long.
     pub(crate) repaid_per_step: u64,
+    /// How many orders one step of a circular looks at, so that no step takes long.
+    pub(crate) informed_per_step: u64,
+    /// The most contacts of people in line, in all showtimes of a group.
+    pub(crate) contacts_max: usize,
+    /// The most bytes of parked deliveries.
+    pub(crate) parked_len_max: usize,
+    /// The most parked lanes.
+    pub(crate) lanes_max: usize,
+    /// The most lanes or parcels that one command retries or drops, so that no command takes long.
+    pub(crate) mended_per_step: usize,
+    /// The most tries in the log of a receiver.
+    pub(crate) tries_max: usize,
+    /// The most receivers that have a log.
+    pub(crate) logs_max: usize,
     /// The most bytes of pictures that one organisation has in a group.
     pub(crate) house_pictures_len_max: usize,
     /// The most bytes of all pictures of a group.
@@ -62,6 +76,8 @@ pub(crate) struct Bounds {
     pub(crate) events_max: usize,
     /// The most showtimes.
     pub(crate) showtimes_max: usize,
+    /// How many showtimes are looked at for one page of their starts.
+    pub(crate) starts_looked_max: usize,
     /// The most drafts of an organisation.
     pub(crate) drafts_max: usize,
     /// The most users.
@@ -91,6 +107,13 @@ impl Bounds {
         offers_per_step: 64,
         ended_per_step: 1_024,
         repaid_per_step: 64,
+        informed_per_step: 256,
+        contacts_max: 1_000_000,
+        parked_len_max: 64 << 20,
+        lanes_max: 50_000,
+        mended_per_step: 2_048,
+        tries_max: 100,
+        logs_max: 500,
         house_pictures_len_max: 16 << 20,
         pictures_len_max: 128 << 20,
         orders_looked_max: 50_000,
@@ -100,6 +123,7 @@ impl Bounds {
         seat_map_versions_max: 1_000,
         events_max: 1_000_000,
         showtimes_max: 1_000_000,
+        starts_looked_max: 4_096,
         drafts_max: 200,
         users_max: 20_000_000,
         roles_max: 1_000,
@@ -124,6 +148,13 @@ impl Bounds {
         offers_per_step: 3,
         ended_per_step: 3,
         repaid_per_step: 2,
+        informed_per_step: 2,
+        contacts_max: 6,
+        parked_len_max: 4 << 10,
+        lanes_max: 4,
+        mended_per_step: 2,
+        tries_max: 3,
+        logs_max: 2,
         house_pictures_len_max: 4 << 10,
         pictures_len_max: 7 << 10,
         orders_looked_max: 5,
@@ -133,6 +164,7 @@ impl Bounds {
         seat_map_versions_max: 4,
         events_max: 8,
         showtimes_max: 12,
+        starts_looked_max: 3,
         drafts_max: 4,
         users_max: 6,
         roles_max: 3,

@@ -541,6 +541,42 @@ pub enum Event {
         /// Its new deadline.
         pay_by: Timestamp,
     },
+    /// `showtimes.start.changed`: its group has learnt that it has moved.
+    StartChanged {
+        /// When it begins now.
+        starts_at: Timestamp,
+        /// When it was to begin.
+        before: Timestamp,
+    },
+    /// `showtimes.reminder.due`: it begins in a day.
+    ReminderDue {
+        /// When.
+        starts_at: Timestamp,
+    },
+    /// `orders.news`: the buyer of an order is to be told something about its show.
+    BuyerInformed {
+        /// Of which order.
+        order: OrderId,
+        /// What.
+        news: crate::News,
+    },
+    /// `orders.tickets.requested`: its tickets are to be sent again.
+    TicketsRequested {
+        /// Of which order.
+        order: OrderId,
+    },
+    /// `errands.asked`: a relay is to do something for a house.
+    ErrandAsked {
+        /// For which.
+        organisation: OrganisationId,
+        /// What.
+        errand: Box<crate::Errand>,
+    },
+    /// `sinks.mended`: somebody has changed the parked lanes of a sink, so its relay has to read them again.
+    LanesMended {
+        /// Of which sink.
+        sink: String,
+    },
 }
 
 impl Event {
@@ -616,6 +652,12 @@ impl Event {
             Self::ShowtimeMoved { .. } => "showtimes.moved",
             Self::TransferOffered { .. } => "showtimes.transfer.changed",
             Self::TransferAwaited { .. } => "orders.transfer.awaited",
+            Self::StartChanged { .. } => "showtimes.start.changed",
+            Self::ReminderDue { .. } => "showtimes.reminder.due",
+            Self::BuyerInformed { .. } => "orders.news",
+            Self::TicketsRequested { .. } => "orders.tickets.requested",
+            Self::ErrandAsked { .. } => "errands.asked",
+            Self::LanesMended { .. } => "sinks.mended",
         }
     }
 }

@@ -217,6 +217,11 @@ impl GroupState {
         self.raised.as_ref().and_then(|raised| raised.histories.last()).map_or(0, |(_, history)| *history)
     }
 
+    /// The first event and the name of each history, oldest first.
+    pub(crate) fn histories(&self) -> Vec<(Sequence, u64)> {
+        self.raised.as_ref().map(|raised| raised.histories.clone()).unwrap_or_default()
+    }
+
     /// The limits on remembered requests, at the current time.
     fn request_retention(&self) -> Retention {
         let limits = &self.limits;

@@ -56,6 +56,22 @@ impl Journal {
         Some(decode(self.records.get(number)?).expect("a record was encoded or checked at load"))
     }
 
+    /// When an event happened, if it is still kept.
+    pub(crate) fn time_of(&self, sequence: Sequence) -> Option<Timestamp> {
+        let is_kept = (self.records.first() + 1..=self.records.next()).contains(&sequence);
+        is_kept.then(|| self.record(sequence - 1)).flatten().map(|record| record.at)
+    }
+
+    /// The last event that is no longer kept, or happened before this time.
+    pub(crate) fn last_before(&self, at: Timestamp) -> Sequence {
+        let (mut low, mut high) = (self.records.first(), self.records.next());
+        while low < high {
+            let middle = (low + high).div_ceil(2);
+            (low, high) = if self.time_of(middle) < Some(at) { (middle, high) } else { (low, middle - 1) };
+        }
+        low
+    }
+
     /// See [`StateMachine::events`](crate::StateMachine::events).
     pub(crate) fn events(&self, from: Sequence, count_max: usize) -> Result<Vec<EventRecord>, Sequence> {
         let first = from.saturating_sub(1);

@@ -70,6 +70,7 @@ pub mod seat_map;
 pub mod shard;
 mod spelling;
 pub mod status;
+mod stored_map;
 mod table;
 pub mod time;
 pub mod transaction;

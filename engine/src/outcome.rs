@@ -145,4 +145,26 @@ pub enum Outcome {
         /// As it is now.
         transaction: Box<Transaction>,
     },
+    /// The sink is the caller's.
+    Leased {
+        /// Until when, and where to go on.
+        lease: Box<crate::Lease>,
+    },
+    /// Another relay has the sink.
+    Busy {
+        /// Until then, unless it renews its lease.
+        until: Timestamp,
+    },
+    /// Deliveries are parked.
+    Parked {
+        /// For each lane in turn, whether there was room.
+        parked: Vec<bool>,
+    },
+    /// Parked deliveries are retried or dropped.
+    Mended {
+        /// How many lanes were retried, or how many parcels dropped.
+        count: u64,
+        /// Whether the same command would find more.
+        has_more: bool,
+    },
 }

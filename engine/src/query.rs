@@ -4,16 +4,19 @@ mod amended;
 mod directory;
 mod money;
 mod office;
+mod post;
 mod views;
 
 use crate::{
-    Calls, CategoryId, EventId, HoldId, Money, OfferId, OrderId, OrderState, OrganisationId, PaymentId, Picture,
-    RefundPart, Refusal, RequestId, SeatId, SeatMap, Sequence, ShowtimeId, TicketNumber, Timestamp, UserId,
+    Calls, CategoryId, Contact, EventId, HoldId, Lane, Money, OfferId, OrderId, OrderState, OrganisationId, PaymentId,
+    Picture, RefundPart, Refusal, RequestId, SeatId, SeatMap, Sequence, ShowtimeId, TicketNumber, Timestamp, Try,
+    UserId,
 };
 pub use amended::*;
 pub use directory::*;
 pub use money::*;
 pub use office::*;
+pub use post::*;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 pub use views::*;
@@ -172,6 +175,46 @@ pub enum ShardQuery {
     Referenced(Vec<String>),
     /// The money of an organisation that moved in a span of time: [`ShardAnswer::Ledger`].
     Ledger(LedgerFilter),
+    /// The sinks that relays serve, or only the one with this name: [`ShardAnswer::Sinks`].
+    Sinks(Option<String>),
+    /// Parked lanes, in order: [`ShardAnswer::Lanes`].
+    Lanes(LaneFilter),
+    /// What waits in a parked lane: [`ShardAnswer::Parked`].
+    Parked {
+        /// Of which sink.
+        sink: String,
+        /// Which lane.
+        lane: Lane,
+        /// The most parcels to answer with; never more than [`PARKED_PER_ANSWER_MAX`], and fewer if they are large.
+        limit: u32,
+    },
+    /// The log of a receiver: [`ShardAnswer::Tries`].
+    Tries {
+        /// Of which sink.
+        sink: String,
+        /// Which receiver.
+        receiver: u64,
+    },
+    /// Who of these places in line has left a contact: [`ShardAnswer::Reachable`].
+    Reachable {
+        /// In the line of which showtime.
+        showtime: ShowtimeId,
+        /// The first place.
+        from: u64,
+        /// The last place.
+        to: u64,
+    },
+    /// A ticket with the contact of its buyer: [`ShardAnswer::Contact`].
+    Contact {
+        /// In the line of which showtime.
+        showtime: ShowtimeId,
+        /// Its number.
+        number: TicketNumber,
+    },
+    /// An order with what a mail about it needs: [`ShardAnswer::Addressee`].
+    Addressee(OrderId),
+    /// The messages to the ticket holders of a showtime: [`ShardAnswer::Messages`].
+    Messages(ShowtimeId),
 }
 
 /// Which orders are wanted. All conditions must hold.
@@ -301,6 +344,22 @@ pub enum ShardAnswer {
         /// Where the next page begins, if there is one. An empty page can have a next one too.
         next: Option<OrderId>,
     },
+    /// To [`ShardQuery::Sinks`].
+    Sinks(SinksView),
+    /// To [`ShardQuery::Lanes`].
+    Lanes(Vec<LaneView>),
+    /// To [`ShardQuery::Parked`].
+    Parked(ParkedView),
+    /// To [`ShardQuery::Tries`], the oldest first.
+    Tries(Vec<Try>),
+    /// To [`ShardQuery::Reachable`].
+    Reachable(Reachable),
+    /// To [`ShardQuery::Contact`]: `None` also if the buyer has left none.
+    Contact(Option<Box<(TicketView, Contact)>>),
+    /// To [`ShardQuery::Addressee`].
+    Addressee(Option<Box<Addressee>>),
+    /// To [`ShardQuery::Messages`], the oldest first.
+    Messages(Vec<HolderMessage>),
 }
 
 /// The sales of a showtime, by the day of the order.

@@ -252,6 +252,14 @@ pub enum Refusal {
     /// The showtime was called off.
     #[error("the show is cancelled")]
     ShowtimeCanceled,
+
+    /// Relays serve the sink, and the caller is not the one that has it.
+    #[error("the sink is leased to another")]
+    NotLeased,
+
+    /// It was never tried, or newer tries have taken its place in the log.
+    #[error("there is no such delivery")]
+    NoSuchDelivery,
 }
 
 impl Refusal {
@@ -288,6 +296,9 @@ impl Refusal {
             Self::NoSuchGroup => 2130,
             Self::NoSuchSink => 2140,
             Self::NoSuchSignIn => 2150,
+            Self::NoSuchDelivery => 2160,
+            // Before everything that is said of a sink.
+            Self::NotLeased => 2900,
             // The state of the sale.
             Self::AlreadyExists => 3000,
             Self::VersionMismatch { .. } => 3010,

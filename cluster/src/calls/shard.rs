@@ -211,7 +211,7 @@ impl ClusterCalls {
 
     /// Sends a query without whose answer the caller cannot go on: if a node of an older version answers, the error
     /// is [`CallError::Upgrading`].
-    async fn ask_newest(&self, group: GroupId, query: ShardQuery) -> Result<ShardAnswer, CallError> {
+    pub(super) async fn ask_newest(&self, group: GroupId, query: ShardQuery) -> Result<ShardAnswer, CallError> {
         let answer = self.ask_newer::<Shard>(group, &query, Consistency::Linearizable).await?;
         answer.ok_or(CallError::Upgrading)
     }

@@ -2,7 +2,7 @@
 
 use crate::{
     AcknowledgeEvents, ChangeProfile, DropDraft, EventId, GroupId, Growth, Money, MoveShowtime, Needs, NodeNumber,
-    NodeState, OrganisationId, PublishDraft, PutDraft, RaiseLevel, RegisterSink, RemoveSink, Role, Sale,
+    NodeState, OrganisationId, PublishDraft, PutDraft, PutSetting, RaiseLevel, RegisterSink, RemoveSink, Role, Sale,
     ScheduleAccessible, ScheduleOverlapping, SeatMap, SetLimits, ShowtimeId, Timestamp, UserId, VenueId,
 };
 use serde::{Deserialize, Serialize};
@@ -87,6 +87,8 @@ pub enum DirectoryCommand {
     MoveShowtime(MoveShowtime),
     /// See [`ChangeProfile`].
     ChangeProfile(ChangeProfile),
+    /// See [`PutSetting`].
+    PutSetting(PutSetting),
 }
 
 impl DirectoryCommand {
@@ -130,7 +132,8 @@ impl DirectoryCommand {
             | Self::ScheduleAccessible(_)
             | Self::ScheduleOverlapping(_)
             | Self::MoveShowtime(_)
-            | Self::ChangeProfile(_) => false,
+            | Self::ChangeProfile(_)
+            | Self::PutSetting(_) => false,
         }
     }
 
@@ -167,7 +170,9 @@ impl DirectoryCommand {
             | Self::PublishDraft(_)
             | Self::DropDraft(_)
             | Self::ScheduleAccessible(_) => Needs::level(2),
-            Self::ScheduleOverlapping(_) | Self::MoveShowtime(_) | Self::ChangeProfile(_) => Needs::level(3),
+            Self::ScheduleOverlapping(_) | Self::MoveShowtime(_) | Self::ChangeProfile(_) | Self::PutSetting(_) => {
+                Needs::level(3)
+            }
             _ => Needs::level(1),
         }
     }

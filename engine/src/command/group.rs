@@ -42,7 +42,7 @@ pub struct AcknowledgeEvents {
     pub sequence: u64,
 }
 
-/// Removes a sink: no more events are kept for it.
+/// Removes a sink: no more events are kept for it. Refused while it has parked deliveries.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RemoveSink {
     /// Which sink.

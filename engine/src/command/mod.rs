@@ -9,6 +9,8 @@ mod draft;
 mod group;
 mod money;
 mod order;
+mod post;
+mod relay;
 mod shard;
 
 pub use amend::*;
@@ -17,4 +19,6 @@ pub use draft::*;
 pub use group::*;
 pub use money::*;
 pub use order::*;
+pub use post::*;
+pub use relay::*;
 pub use shard::*;

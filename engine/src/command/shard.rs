@@ -1,11 +1,13 @@
 //! The commands of a shard.
 
 use crate::{
-    AcknowledgeEvents, AreaId, AwaitTransfer, BeginPayment, CancelOrder, CancelShowtime, GiveUpPayment, Growth, HoldId,
-    Money, Needs, NoteTransaction, NoteWithdrawal, OfferId, OfferTransfer, OpenPayment, OpenRefund, OrganisationId,
-    PlaceNamedOrder, PlaceOrder, PutPicture, RaiseLevel, ReaddressOrder, RecordOwnRefund, RecordPayment, RecordRefund,
-    RecordTransfer, RefundOrder, RefundPart, RegisterSink, RemoveSink, RenameOrder, RenewLink, Sale, SalePatch, SeatId,
-    SeatMap, SetLimits, SetPrices, ShowtimeId, SwapMemo, TakeLook, TicketNumber, UserId,
+    AcknowledgeEvents, AcknowledgeLeased, AreaId, AskErrand, AwaitTransfer, BeginPayment, CancelOrder, CancelShowtime,
+    GiveUpPayment, Growth, HoldId, LeaseSink, MendLanes, Money, Needs, NoteMailBounce, NoteTransaction, NoteWithdrawal,
+    OfferId, OfferTransfer, OpenPayment, OpenRefund, OrganisationId, ParkDeliveries, PlaceNamedOrder, PlaceOrder,
+    PutContact, PutPicture, RaiseLevel, ReaddressOrder, RecordOwnRefund, RecordPayment, RecordRefund, RecordTransfer,
+    Redeliver, RefundOrder, RefundPart, RegisterSink, RemoveSink, RenameOrder, RenewLink, ResendTickets, Sale,
+    SalePatch, SeatId, SeatMap, SetLanguage, SetLimits, SetPrices, SetStart, ShowtimeId, SwapMemo, TakeLook,
+    TicketNumber, UserId, WriteToHolders,
 };
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -128,6 +130,30 @@ pub enum ShardCommand {
     RecordTransfer(RecordTransfer),
     /// See [`RecordOwnRefund`].
     RecordOwnRefund(RecordOwnRefund),
+    /// See [`LeaseSink`].
+    LeaseSink(LeaseSink),
+    /// See [`AcknowledgeLeased`].
+    AcknowledgeLeased(AcknowledgeLeased),
+    /// See [`ParkDeliveries`].
+    ParkDeliveries(ParkDeliveries),
+    /// See [`MendLanes`].
+    MendLanes(MendLanes),
+    /// See [`Redeliver`].
+    Redeliver(Redeliver),
+    /// See [`SetLanguage`].
+    SetLanguage(SetLanguage),
+    /// See [`PutContact`].
+    PutContact(PutContact),
+    /// See [`SetStart`].
+    SetStart(SetStart),
+    /// See [`WriteToHolders`].
+    WriteToHolders(WriteToHolders),
+    /// See [`ResendTickets`].
+    ResendTickets(ResendTickets),
+    /// See [`NoteMailBounce`].
+    NoteMailBounce(NoteMailBounce),
+    /// See [`AskErrand`].
+    AskErrand(AskErrand),
 }
 
 impl ShardCommand {
@@ -189,14 +215,26 @@ impl ShardCommand {
             | Self::OfferTransfer(_)
             | Self::AwaitTransfer(_)
             | Self::RecordTransfer(_)
-            | Self::RecordOwnRefund(_) => false,
+            | Self::RecordOwnRefund(_)
+            | Self::LeaseSink(_)
+            | Self::AcknowledgeLeased(_)
+            | Self::ParkDeliveries(_)
+            | Self::MendLanes(_)
+            | Self::Redeliver(_)
+            | Self::SetLanguage(_)
+            | Self::PutContact(_)
+            | Self::SetStart(_)
+            | Self::WriteToHolders(_)
+            | Self::ResendTickets(_)
+            | Self::NoteMailBounce(_)
+            | Self::AskErrand(_) => false,
         }
     }
 
-    /// What it adds for good, if it is new: a place in line, or a picture.
+    /// What it adds for good, if it is new: a place in line, a contact, or a picture.
     pub fn growth(&self) -> Option<Growth> {
         match self {
-            Self::JoinQueue(_) => Some(Growth::Line),
+            Self::JoinQueue(_) | Self::PutContact(PutContact { contact: Some(_), .. }) => Some(Growth::Line),
             Self::PutPicture(PutPicture { picture: Some(_), .. }) => Some(Growth::Catalogue),
             _ => None,
         }
@@ -234,7 +272,19 @@ impl ShardCommand {
             | Self::OfferTransfer(_)
             | Self::AwaitTransfer(_)
             | Self::RecordTransfer(_)
-            | Self::RecordOwnRefund(_) => Needs::level(3),
+            | Self::RecordOwnRefund(_)
+            | Self::LeaseSink(_)
+            | Self::AcknowledgeLeased(_)
+            | Self::ParkDeliveries(_)
+            | Self::MendLanes(_)
+            | Self::Redeliver(_)
+            | Self::SetLanguage(_)
+            | Self::PutContact(_)
+            | Self::SetStart(_)
+            | Self::WriteToHolders(_)
+            | Self::ResendTickets(_)
+            | Self::NoteMailBounce(_)
+            | Self::AskErrand(_) => Needs::level(3),
             _ => Needs::level(1),
         }
     }

@@ -1,7 +1,7 @@
 //! The state machine of group 0: organisations, venues, events, and which group holds which showtime.
 //!
 //! One file per kind of thing: [`organisation`], [`venue`], [`event`], [`draft`], [`showtime`], [`overlap`] (several at
-//! one time), [`accessible`], [`amend`] (moves and profiles), [`user`], [`sign_in`], [`node`] (nodes and placement), [`cluster`] (groups and token
+//! one time), [`accessible`], [`amend`] (moves and profiles), [`settings`], [`user`], [`sign_in`], [`node`] (nodes and placement), [`cluster`] (groups and token
 //! keys), [`refound`] (after a restore). What queries look up without a search is in [`index`].
 
 mod accessible;
@@ -19,6 +19,7 @@ mod overlap;
 mod queries;
 mod refound;
 mod rows;
+mod settings;
 mod showtime;
 mod sign_in;
 mod user;
@@ -85,6 +86,8 @@ pub struct Directory {
     moves: BTreeMap<ShowtimeId, Move>,
     /// Those that are not empty.
     profiles: BTreeMap<ProfileOf, Profile>,
+    /// Those of each house that has any, by name.
+    settings: BTreeMap<OrganisationId, BTreeMap<String, crate::Setting>>,
     /// Derived.
     index: Index,
     /// The texts of the events that were searched. Derived.
@@ -172,6 +175,7 @@ impl Directory {
             replaced: BTreeSet::new(),
             moves: BTreeMap::new(),
             profiles: BTreeMap::new(),
+            settings: BTreeMap::new(),
             index: Index::default(),
             texts: BTreeMap::new(),
             dirty: BTreeSet::new(),
@@ -243,6 +247,7 @@ impl Directory {
             DirectoryCommand::ScheduleOverlapping(ask) => self.schedule_overlapping(ask, events),
             DirectoryCommand::MoveShowtime(ask) => self.move_showtime(ask, events),
             DirectoryCommand::ChangeProfile(ask) => self.change_profile(ask),
+            DirectoryCommand::PutSetting(ask) => self.put_setting(ask),
         }
     }
 }

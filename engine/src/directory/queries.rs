@@ -77,6 +77,10 @@ impl Directory {
                 original: self.originals.get(id).copied(),
                 successor: self.successors.get(id).copied(),
             },
+            DirectoryQuery::Settings(id) => {
+                DirectoryAnswer::Settings(self.settings.get(id).cloned().unwrap_or_default())
+            }
+            &DirectoryQuery::Starts { from, after } => DirectoryAnswer::Starts(self.starts(from, after)),
             DirectoryQuery::Level => DirectoryAnswer::Level(self.state.level()),
             DirectoryQuery::Billing(id) => DirectoryAnswer::Billing(self.billing(*id).map(Box::new)),
             DirectoryQuery::Profiles(wanted) => {

@@ -48,6 +48,8 @@ const TABLE_ORIGINALS: u8 = 0x1e;
 const TABLE_MOVES: u8 = 0x1f;
 /// Profiles: of organisations, of venues, of events.
 const TABLE_PROFILES: [u8; 3] = [0x20, 0x21, 0x22];
+/// The settings of each organisation.
+const TABLE_SETTINGS: u8 = 0x23;
 
 /// Bytes of one piece of a layout.
 const PIECE_LEN: usize = 32 << 10;
@@ -73,6 +75,7 @@ pub(super) enum Dirty {
     Original(ShowtimeId),
     Move(ShowtimeId),
     Profile(ProfileOf),
+    Settings(OrganisationId),
 }
 
 /// A venue as it is stored: its layouts have rows of their own.
@@ -221,6 +224,7 @@ impl Directory {
             Dirty::Successor(id) => put_or_remove(TABLE_SUCCESSORS, id.0, self.successors.get(&id), rows),
             Dirty::Original(id) => put_or_remove(TABLE_ORIGINALS, id.0, self.originals.get(&id), rows),
             Dirty::Move(id) => put_or_remove(TABLE_MOVES, id.0, self.moves.get(&id), rows),
+            Dirty::Settings(id) => put_or_remove(TABLE_SETTINGS, id.0, self.settings.get(&id), rows),
             Dirty::Profile(of) => {
                 let (table, id) = match of {
                     ProfileOf::Organisation(id) => (TABLE_PROFILES[0], id.0),
@@ -261,6 +265,7 @@ impl Directory {
         self.originals.keys().for_each(|&id| self.write_row(Dirty::Original(id), rows));
         self.moves.keys().for_each(|&id| self.write_row(Dirty::Move(id), rows));
         self.profiles.keys().for_each(|&of| self.write_row(Dirty::Profile(of), rows));
+        self.settings.keys().for_each(|&id| self.write_row(Dirty::Settings(id), rows));
     }
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
@@ -355,6 +360,10 @@ impl Directory {
                 let successor: ShowtimeId = row.decode()?;
                 self.successors.insert(ShowtimeId(id), successor);
                 self.replaced.insert((successor, ShowtimeId(id)));
+            }
+            TABLE_SETTINGS => {
+                let [id] = row.key_parts()?;
+                self.settings.insert(OrganisationId(id), row.decode()?);
             }
             TABLE_MOVES => {
                 let [id] = row.key_parts()?;
@@ -463,6 +472,9 @@ impl Directory {
         }
         if let Some(id) = self.moves.keys().find(|id| !self.showtimes.contains_key(id)) {
             return fail(format!("{id} has moved and is missing"));
+        }
+        if let Some(id) = self.settings.keys().find(|id| !self.organisations.contains_key(id)) {
+            return fail(format!("{id} has settings and is missing"));
         }
         if let Some(of) = self.profiles.keys().find(|of| self.must_have(**of).is_err()) {
             return fail(format!("{of:?} has a profile and is missing"));

@@ -88,6 +88,15 @@ pub enum DirectoryQuery {
     Profiles(Vec<ProfileOf>),
     /// The level of the directory, which every gateway in use knows: [`DirectoryAnswer::Level`].
     Level,
+    /// The settings of a house: [`DirectoryAnswer::Settings`].
+    Settings(OrganisationId),
+    /// When showtimes begin: [`DirectoryAnswer::Starts`].
+    Starts {
+        /// Only those that begin at this time or later.
+        from: Timestamp,
+        /// Only after this one: where the last page ended.
+        after: Option<ShowtimeId>,
+    },
 }
 
 /// Which events are wanted. All conditions must hold. Texts are compared without case, accents and spaces around.
@@ -182,6 +191,10 @@ pub enum DirectoryAnswer {
     Profiles(BTreeMap<ProfileOf, Profile>),
     /// To [`DirectoryQuery::Level`].
     Level(Level),
+    /// To [`DirectoryQuery::Settings`], by name.
+    Settings(BTreeMap<String, crate::Setting>),
+    /// To [`DirectoryQuery::Starts`].
+    Starts(crate::Starts),
 }
 
 /// A part of the catalogue for a gateway that keeps a copy.

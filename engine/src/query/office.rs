@@ -94,4 +94,16 @@ pub enum OrderChanged {
         /// The name before, if there was one.
         from: Option<String>,
     },
+    /// Had the tickets sent again.
+    Resent {
+        /// To this address.
+        to: String,
+    },
+    /// Nothing that an organiser did: a mail has not arrived.
+    Bounced {
+        /// Where it was to go.
+        address: String,
+        /// What the mail server said.
+        why: String,
+    },
 }

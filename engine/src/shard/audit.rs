@@ -36,6 +36,8 @@ impl Shard {
     pub(super) fn audit_showtimes(&self) -> Result<(), String> {
         self.audit_holds()?;
         self.audit_waitlists()?;
+        self.audit_relays()?;
+        self.audit_post()?;
         self.showtimes.iter().try_for_each(|(id, showtime)| {
             showtime.audit().and_then(|()| self.audit_addresses(showtime)).map_err(|reason| format!("{id}: {reason}"))
         })

@@ -2,7 +2,7 @@
 //!
 //! `commands` has one file per command. They work on [`showtime`] (settings and seat map), [`seating`] (packed pages of
 //! seats, and the search for the best ones), [`line`](mod@line) (the cursor and the tickets), [`hold`], [`order`], and
-//! [`deadlines`] (everything that falls due).
+//! [`deadlines`] (everything that falls due). [`post`] has who is to be told what, and [`relays`] how far those have come who tell it.
 //!
 //! Before and after each command everything happens that is due, in order of time. So the result depends on the
 //! commands and their times alone, not on how they were cut into batches.
@@ -30,9 +30,11 @@ mod order_notes;
 mod outage;
 pub(crate) mod payment_history;
 mod pictures;
+mod post;
 mod prices;
 mod queries;
 mod ranks;
+mod relays;
 mod rows;
 pub(crate) mod seating;
 mod showtime;
@@ -94,6 +96,8 @@ pub struct Shard {
     /// The next refund of each order that owes money, by the counters of the orders.
     due_refunds: Table<DueRefund>,
     transactions: transactions::Transactions,
+    relays: relays::Relays,
+    post: post::Post,
     /// Live entries of waitlists by counter.
     entries: Table<Entry>,
     counters: Counters,
@@ -146,6 +150,8 @@ impl Shard {
             under_way: Table::default(),
             due_refunds: Table::default(),
             transactions: transactions::Transactions::default(),
+            relays: relays::Relays::default(),
+            post: post::Post::default(),
             entries: Table::default(),
             counters: Counters::default(),
             counters_dirty: false,
@@ -250,6 +256,7 @@ impl Shard {
                 Due::Offers(showtime) => self.go_on_offering(showtime),
                 Due::Resumption(showtime) => self.end_standstill(showtime),
                 Due::Repayment(showtime) => self.repay(showtime, &mut events),
+                Due::Post(showtime) => self.do_post(showtime, &mut events),
             }
             self.make_offers(&mut events);
             self.follow_seats(&events);

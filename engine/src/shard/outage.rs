@@ -79,7 +79,7 @@ impl Shard {
             Due::Hold(hold) => self.live_hold(hold).map(|hold| hold.showtime),
             Due::Session(showtime, _) | Due::Claims(showtime, _) | Due::ClaimAgain(showtime, _) => Some(showtime),
             Due::Prequeue(_) | Due::Lots(_) | Due::Opening(_) | Due::Closing(_) => None,
-            Due::Admission(_) | Due::Offers(_) | Due::Resumption(_) | Due::Repayment(_) => None,
+            Due::Admission(_) | Due::Offers(_) | Due::Resumption(_) | Due::Repayment(_) | Due::Post(_) => None,
         }
     }
 
@@ -97,7 +97,7 @@ impl Shard {
             Due::Claims(showtime, segment) => return self.showtime_mut(showtime).line.move_claims(segment, at),
             Due::ClaimAgain(showtime, ticket) => return self.showtime_mut(showtime).line.move_call_again(ticket, at),
             Due::Prequeue(_) | Due::Lots(_) | Due::Opening(_) | Due::Closing(_) => return,
-            Due::Admission(_) | Due::Offers(_) | Due::Resumption(_) | Due::Repayment(_) => return,
+            Due::Admission(_) | Due::Offers(_) | Due::Resumption(_) | Due::Repayment(_) | Due::Post(_) => return,
         };
         let hold = self.holds.get_mut(hold.counter()).expect("a live hold has a deadline");
         hold.expires_at = at;

@@ -41,6 +41,16 @@ impl Shard {
             ShardQuery::MoneyDue(filter) => ShardAnswer::MoneyDue(self.money_due(filter)),
             ShardQuery::Referenced(references) => ShardAnswer::Referenced(self.referenced(references)),
             ShardQuery::Ledger(filter) => return self.ledger(*filter),
+            ShardQuery::Sinks(only) => ShardAnswer::Sinks(self.sinks_view(only.as_deref())),
+            ShardQuery::Lanes(filter) => ShardAnswer::Lanes(self.lane_views(filter)),
+            ShardQuery::Parked { sink, lane, limit } => ShardAnswer::Parked(self.parked_view(sink, *lane, *limit)),
+            ShardQuery::Tries { sink, receiver } => ShardAnswer::Tries(self.relays.tries_of(sink, *receiver).to_vec()),
+            &ShardQuery::Reachable { showtime, from, to } => ShardAnswer::Reachable(self.reachable(showtime, from, to)),
+            &ShardQuery::Contact { showtime, number } => {
+                ShardAnswer::Contact(self.contact_of(showtime, number).map(Box::new))
+            }
+            ShardQuery::Addressee(id) => ShardAnswer::Addressee(self.addressee(*id).map(Box::new)),
+            ShardQuery::Messages(id) => ShardAnswer::Messages(self.post.messages_of(*id).cloned().collect()),
             ShardQuery::SoldByChannel(id) => return self.sold_by_channel(*id),
             &ShardQuery::Remembers(request) => ShardAnswer::Remembers(self.state.remembers(request)),
             ShardQuery::AreaSizes(id) => {

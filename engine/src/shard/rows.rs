@@ -6,7 +6,7 @@ use super::hold::count;
 use super::pictures::TABLE_PICTURES;
 use super::showtime::{self, Loading, TABLE_SEAT_MAP, TABLE_SETTINGS};
 use super::transactions::{TABLE_DEALINGS, TABLE_LOOKS};
-use super::{Counters, Due, Shard};
+use super::{Counters, Due, Shard, post, relays};
 use crate::bounds::Bounds;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
 use crate::{GroupId, HoldId, Loader, OrderId, OrderState, QueueState, ShowtimeId};
@@ -98,6 +98,8 @@ impl Shard {
         self.pictures.write_all(rows);
         self.notes.write_all(TABLE_NOTES, &[], rows);
         self.transactions.write_all(rows);
+        self.relays.write_all(rows);
+        self.post.write_all(rows);
     }
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
@@ -120,6 +122,8 @@ impl Shard {
         self.pictures.write_dirty(rows);
         self.notes.write_dirty(TABLE_NOTES, &[], rows);
         self.transactions.write_dirty(rows);
+        self.relays.write_dirty(rows);
+        self.post.write_dirty(rows);
     }
 
     fn finish_showtimes(&mut self, loading: &mut BTreeMap<ShowtimeId, Loading>) -> Result<(), CorruptRow> {
@@ -193,6 +197,8 @@ impl Shard {
             }
             TABLE_PICTURES => self.pictures.load(row)?,
             TABLE_DEALINGS | TABLE_LOOKS => self.transactions.load(table, row)?,
+            _ if relays::TABLES.contains(&table) => self.relays.load(table, row)?,
+            _ if post::TABLES.contains(&table) => self.post.load(table, row)?,
             TABLE_NOTES => {
                 let [page] = row.key_parts()?;
                 self.notes.load_page(page, row)?;
@@ -261,6 +267,8 @@ impl Shard {
         }
         self.older_payments.finish_load();
         self.transactions.finish_load();
+        self.relays.finish_load();
+        self.audit_relays().and_then(|()| self.audit_post()).map_err(whole)?;
         for (_, showtime) in self.showtimes.loading() {
             showtime.step_due = Self::wanted_step(showtime);
             showtime.lots_due = showtime.wanted_lots(rules);
@@ -273,7 +281,7 @@ impl Shard {
 
     /// Every deadline that follows from the state.
     pub(super) fn wanted_deadlines(&self) -> Deadlines {
-        let mut deadlines = Deadlines::default();
+        let mut deadlines = Deadlines::from_all(self.post.deadlines().collect());
         for (counter, hold) in self.holds.iter() {
             deadlines.insert(hold.expires_at, hold.order.map_or(Due::Hold(self.hold_id(counter)), Due::Order));
         }

@@ -72,6 +72,7 @@ impl Shard {
                 OrderState::Canceled | OrderState::Expired | OrderState::RefundDue | OrderState::Refunded => continue,
             };
             done.expect("nothing refuses an order in this state");
+            events.push(id, Event::BuyerInformed { order, news: crate::News::CalledOff });
         }
         self.plan_repayment(id, CalledOff { left, step_at: self.state.now + STEP_PAUSE, ..called_off });
     }

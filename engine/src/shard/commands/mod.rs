@@ -69,9 +69,13 @@ impl Shard {
             ShardCommand::LeaveWaitlist(ask) => self.leave_waitlist(ask, events),
             ShardCommand::RecordBeacon(ask) => self.record_beacon(ask, events),
             ShardCommand::SetLimits(ask) => self.state.set_limits(ask, events),
-            ShardCommand::RegisterSink(ask) => self.state.register_sink(ask),
-            ShardCommand::AcknowledgeEvents(ask) => self.state.acknowledge_events(ask),
-            ShardCommand::RemoveSink(ask) => self.state.remove_sink(ask),
+            ShardCommand::RegisterSink(ask) => {
+                self.must_be_plain(&ask.sink).and_then(|()| self.state.register_sink(ask))
+            }
+            ShardCommand::AcknowledgeEvents(ask) => {
+                self.must_be_plain(&ask.sink).and_then(|()| self.state.acknowledge_events(ask))
+            }
+            ShardCommand::RemoveSink(ask) => self.remove_sink(ask),
             ShardCommand::RaiseLevel(ask) => self.raise_level(ask),
             ShardCommand::ChangeHold(ask) => self.change_hold(ask, events),
             ShardCommand::BeginPayment(ask) => self.begin_payment(ask),
@@ -101,6 +105,18 @@ impl Shard {
             ShardCommand::AwaitTransfer(ask) => self.await_transfer(ask, events),
             ShardCommand::RecordTransfer(ask) => self.record_transfer(ask, events),
             ShardCommand::RecordOwnRefund(ask) => self.record_own_refund(ask, events),
+            ShardCommand::LeaseSink(ask) => self.lease_sink(ask),
+            ShardCommand::AcknowledgeLeased(ask) => self.acknowledge_leased(ask),
+            ShardCommand::ParkDeliveries(ask) => self.park_deliveries(ask),
+            ShardCommand::MendLanes(ask) => self.mend_lanes(ask, events),
+            ShardCommand::Redeliver(ask) => self.redeliver(ask, events),
+            ShardCommand::SetLanguage(ask) => self.set_language(ask),
+            ShardCommand::PutContact(ask) => self.put_contact(ask),
+            ShardCommand::SetStart(ask) => self.set_start(ask, events),
+            ShardCommand::WriteToHolders(ask) => self.write_to_holders(ask),
+            ShardCommand::ResendTickets(ask) => self.resend_tickets(ask, events),
+            ShardCommand::NoteMailBounce(ask) => self.note_mail_bounce(ask),
+            ShardCommand::AskErrand(ask) => self.ask_errand(ask, events),
         }
     }
 }

@@ -1,0 +1,47 @@
+//! `PutSetting`: what a house has set up for itself. And the starts of showtimes, which relays tell their shards.
+
+use super::rows::Dirty;
+use super::{Directory, check_room, check_version};
+use crate::group_state::check_text;
+use crate::{
+    Outcome, PutSetting, Refusal, SETTING_LEN_MAX, SETTINGS_MAX, SetStart, Setting, ShowtimeId, ShowtimeState, Starts,
+    Timestamp,
+};
+use std::ops::Bound;
+
+/// The most bytes of all settings of a house. They are one row, and one answer.
+const ALL_LEN_MAX: usize = 128 << 10;
+
+impl Directory {
+    pub(super) fn put_setting(&mut self, ask: &PutSetting) -> Result<Outcome, Refusal> {
+        check_text("name", &ask.name, 1, 40)?;
+        ask.value.as_ref().map(|value| check_text("value", &value.0, 1, SETTING_LEN_MAX)).transpose()?;
+        self.organisations.get(&ask.organisation).ok_or(Refusal::NoSuchOrganisation)?;
+        let mut all = self.settings.get(&ask.organisation).cloned().unwrap_or_default();
+        let before = all.remove(&ask.name).map_or(0, |setting| setting.version);
+        check_version(ask.expected_version, before)?;
+        let setting = ask.value.clone().map(|value| Setting { version: before + 1, value });
+        let version = setting.as_ref().map_or(0, |setting| setting.version);
+        all.extend(setting.map(|setting| (ask.name.clone(), setting)));
+        check_room("settings of the organisation", all.len(), SETTINGS_MAX + 1)?;
+        check_room("settings of the organisation", all.values().map(|it| it.value.0.len()).sum(), ALL_LEN_MAX + 1)?;
+
+        self.settings.remove(&ask.organisation);
+        self.settings.extend((!all.is_empty()).then_some((ask.organisation, all)));
+        self.dirty.insert(Dirty::Settings(ask.organisation));
+        Ok(Outcome::Stored { version })
+    }
+
+    pub(super) fn starts(&self, from: Timestamp, after: Option<ShowtimeId>) -> Starts {
+        let mut rest = self.showtimes.range((after.map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded));
+        let page: Vec<_> = rest.by_ref().take(self.state.bounds.starts_looked_max).map(|(_, record)| record).collect();
+        let wanted = page.iter().filter(|it| it.state != ShowtimeState::Provisioning && it.starts_at >= from);
+        Starts {
+            sequence: self.state.journal.last_sequence(),
+            starts: wanted
+                .map(|it| SetStart { showtime: it.showtime, starts_at: it.starts_at, version: it.version })
+                .collect(),
+            next: rest.next().and(page.last()).map(|last| last.showtime),
+        }
+    }
+}

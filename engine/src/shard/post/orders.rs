@@ -1,0 +1,67 @@
+//! `SetLanguage`, `ResendTickets`, `NoteMailBounce` and `AskErrand`: single mails, and what became of them.
+
+use crate::group_state::{Events, check_email, check_text};
+use crate::shard::Shard;
+use crate::shard::relays::check_said;
+use crate::{
+    Addressee, AskErrand, Errand, Event, LanguageCode, NoteMailBounce, OrderChanged, OrderId, OrderState, Outcome,
+    Refusal, ResendTickets, SetLanguage,
+};
+
+pub(super) fn check_language(language: LanguageCode) -> Result<(), Refusal> {
+    if language.is_valid() { Ok(()) } else { Err(Refusal::out_of_bounds("language", "it is not two small letters")) }
+}
+
+impl Shard {
+    pub(crate) fn set_language(&mut self, ask: &SetLanguage) -> Result<Outcome, Refusal> {
+        check_language(ask.language)?;
+        self.order(ask.order)?;
+
+        self.post.languages.remove(ask.order.counter());
+        if ask.language != LanguageCode::USUAL {
+            self.post.languages.insert(ask.order.counter(), ask.language);
+        }
+        Ok(Outcome::Done)
+    }
+
+    pub(crate) fn resend_tickets(&mut self, ask: &ResendTickets, events: &mut Events) -> Result<Outcome, Refusal> {
+        let order = self.order(ask.order)?;
+        if order.state != OrderState::Completed {
+            return Err(Refusal::WrongOrderState { state: order.state });
+        }
+
+        events.push(order.showtime, Event::TicketsRequested { order: ask.order });
+        self.note_order(ask.order, OrderChanged::Resent { to: order.email.clone() });
+        Ok(Outcome::Done)
+    }
+
+    pub(crate) fn note_mail_bounce(&mut self, ask: &NoteMailBounce) -> Result<Outcome, Refusal> {
+        ask.address.as_deref().map(|address| check_text("address", address, 1, 254)).transpose()?;
+        check_said("why", &ask.why)?;
+        let order = self.order(ask.order)?;
+
+        let address = ask.address.as_ref().unwrap_or(&order.email).clone();
+        let change = OrderChanged::Bounced { address, why: ask.why.clone() };
+        if self.order_notes(ask.order).last().is_none_or(|last| last.change != change) {
+            self.note_order(ask.order, change);
+        }
+        Ok(Outcome::Done)
+    }
+
+    pub(crate) fn ask_errand(&mut self, ask: &AskErrand, events: &mut Events) -> Result<Outcome, Refusal> {
+        if let Errand::TrialMail { kind, language, to } = &ask.errand {
+            check_text("kind", kind, 1, 40)?;
+            check_language(*language)?;
+            check_email(to)?;
+        }
+
+        events.push_group(Event::ErrandAsked { organisation: ask.organisation, errand: Box::new(ask.errand.clone()) });
+        Ok(Outcome::Stored { version: self.state.journal.last_sequence() + 1 })
+    }
+
+    pub(crate) fn addressee(&self, id: OrderId) -> Option<Addressee> {
+        let (order, link) = (self.order(id).ok()?, self.link_of(id).ok()?);
+        let language = self.post.languages.get(id.counter()).copied().unwrap_or(LanguageCode::USUAL);
+        Some(Addressee { bought: self.bought_view(order), language, link })
+    }
+}

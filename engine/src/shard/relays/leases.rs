@@ -1,0 +1,144 @@
+//! `LeaseSink` and `AcknowledgeLeased`: one relay at a time serves a sink, and the next goes on where it has stopped.
+
+use super::{check_count, check_said};
+use crate::group_state::check_text;
+use crate::shard::Shard;
+use crate::{
+    AcknowledgeEvents, AcknowledgeLeased, Gap, LEASE_SECS_MAX, Lease, LeaseSink, Millis, Outcome, Refusal,
+    RegisterSink, RemoveSink, SinkView, SinksView, Timestamp,
+};
+use serde::{Deserialize, Serialize};
+
+/// A new sink gets the events of this span. A quiet group may still have some that are months old, and nobody wants mail
+/// about those.
+const LOOK_BACK: Millis = Millis::from_secs(60 * 60);
+
+/// A sink that relays serve.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(super) struct Leased {
+    pub(super) sink: String,
+    /// Who has it, or had it last.
+    owner: u128,
+    until: Timestamp,
+    /// No event that the sink has yet to acknowledge is older.
+    reached: Timestamp,
+    gap: Option<Gap>,
+}
+
+fn check_lease(sink: &str, seconds: u32) -> Result<(), Refusal> {
+    check_text("sink", sink, 1, 100)?;
+    match seconds {
+        0..=LEASE_SECS_MAX => Ok(()),
+        _ => Err(Refusal::out_of_bounds("seconds", format!("{seconds} are more than {LEASE_SECS_MAX}"))),
+    }
+}
+
+impl Shard {
+    pub(crate) fn lease_sink(&mut self, ask: &LeaseSink) -> Result<Outcome, Refusal> {
+        check_lease(&ask.sink, ask.seconds)?;
+        let (now, number) = (self.state.now, self.relays.number(&ask.sink));
+        let before = number.map(|number| self.relays.leases[&[number]].clone());
+        if let Some(other) = before.as_ref().filter(|before| before.owner != ask.owner && before.until > now) {
+            return Ok(Outcome::Busy { until: other.until });
+        }
+        let known = self.state.journal.sinks.get(&ask.sink).cloned();
+        self.state.register_sink(&RegisterSink { sink: ask.sink.clone() })?;
+
+        let journal = &mut self.state.journal;
+        let (mut reached, mut gap) = before.map_or((Timestamp::default(), None), |it| (it.reached, it.gap));
+        match known {
+            None => {
+                reached = Timestamp(now.0.saturating_sub(LOOK_BACK.0));
+                let acknowledged = journal.last_before(reached);
+                journal.sinks.get_mut(&ask.sink).expect("it was registered").acknowledged = acknowledged;
+            }
+            Some(sink) if sink.is_lapsed => {
+                let to = journal.time_of(journal.records().first() + 1).unwrap_or(now);
+                gap = Some(Gap { to, ..gap.unwrap_or(Gap { sequence: sink.acknowledged + 1, from: reached, to }) });
+            }
+            Some(_) => {}
+        }
+        let (until, acknowledged) =
+            (now + Millis::from_secs(ask.seconds.into()), journal.sinks[&ask.sink].acknowledged);
+        let free = || (0..).find(|number| !self.relays.leases.contains_key(&[*number]));
+        let number = number.or_else(free).expect("sinks are few");
+        self.relays.leases.insert([number], Leased { sink: ask.sink.clone(), owner: ask.owner, until, reached, gap });
+        Ok(Outcome::Leased { lease: Box::new(Lease { until, acknowledged, gap, histories: self.state.histories() }) })
+    }
+
+    pub(crate) fn acknowledge_leased(&mut self, ask: &AcknowledgeLeased) -> Result<Outcome, Refusal> {
+        check_lease(&ask.sink, ask.seconds)?;
+        check_count("progress", ask.progress.iter().map(|progress| progress.delivered.len().max(1)).sum())?;
+        check_count("tries", ask.tries.len())?;
+        let setbacks = ask.progress.iter().filter_map(|progress| progress.setback.as_ref());
+        setbacks
+            .map(|it| &it.why)
+            .chain(ask.tries.iter().map(|it| &it.said))
+            .try_for_each(|it| check_said("why", it))?;
+        let last = self.state.journal.last_sequence();
+        if ask.sequence > last {
+            return Err(Refusal::out_of_bounds("sequence", format!("the last event is {last}")));
+        }
+        let number = self.leased_by(&ask.sink, ask.owner)?;
+        self.state.acknowledge_events(&AcknowledgeEvents { sink: ask.sink.clone(), sequence: ask.sequence })?;
+
+        let (now, journal) = (self.state.now, &self.state.journal);
+        let leased = self.relays.leases.get_mut([number]).expect("it has a number");
+        leased.until = now + Millis::from_secs(ask.seconds.into());
+        leased.reached = journal.time_of(journal.sinks[&ask.sink].acknowledged + 1).unwrap_or(now);
+        leased.gap = leased.gap.filter(|_| !ask.closes_gap);
+        ask.progress.iter().for_each(|progress| self.relays.parking.go_on(number, progress, now));
+        self.relays.log(number, &ask.tries, &self.state.bounds);
+        Ok(Outcome::Done)
+    }
+
+    /// The number of a sink that nobody has taken since `owner` did. A lease that has run out still counts until then.
+    pub(super) fn leased_by(&self, sink: &str, owner: u128) -> Result<u64, Refusal> {
+        let number = self.relays.number(sink).ok_or(Refusal::NoSuchSink)?;
+        if self.relays.leases[&[number]].owner == owner { Ok(number) } else { Err(Refusal::NotLeased) }
+    }
+
+    /// Refuses a command for sinks that no relay serves.
+    pub(crate) fn must_be_plain(&self, sink: &str) -> Result<(), Refusal> {
+        self.relays.number(sink).map_or(Ok(()), |_| Err(Refusal::NotLeased))
+    }
+
+    /// Removes a sink, unless it has dead letters.
+    pub(crate) fn remove_sink(&mut self, ask: &RemoveSink) -> Result<Outcome, Refusal> {
+        let number = self.relays.number(&ask.sink);
+        if number.is_some_and(|number| self.relays.parking.lanes.under(&[number]).next().is_some()) {
+            return Err(Refusal::InUse);
+        }
+        let outcome = self.state.remove_sink(ask)?;
+
+        if let Some(number) = number {
+            self.relays.leases.remove([number]);
+            let logs: Vec<_> = self.relays.tries.under(&[number]).map(|(key, _)| *key).collect();
+            logs.into_iter().for_each(|key| _ = self.relays.tries.remove(key));
+        }
+        Ok(outcome)
+    }
+
+    /// All sinks that relays serve, or only the one with this name.
+    pub(crate) fn sinks_view(&self, only: Option<&str>) -> SinksView {
+        let journal = &self.state.journal;
+        let view = |(&[number], leased): (&[u64; 1], &Leased)| {
+            let sink = &journal.sinks[&leased.sink];
+            let missed = leased.gap.map(|gap| gap.from).or(sink.is_lapsed.then_some(leased.reached));
+            let (parked, given_up, next_at) = self.relays.parking.sums(number);
+            SinkView {
+                sink: leased.sink.clone(),
+                acknowledged: sink.acknowledged,
+                waits_since: missed.or_else(|| journal.time_of(sink.acknowledged + 1)),
+                leased_until: leased.until,
+                parked,
+                given_up,
+                next_at,
+            }
+        };
+        let wanted = self.relays.leases.iter().filter(|(_, leased)| only.is_none_or(|only| only == leased.sink));
+        let mut sinks: Vec<SinkView> = wanted.map(view).collect();
+        sinks.sort_by(|one, other| one.sink.cmp(&other.sink));
+        SinksView { sequence: journal.last_sequence(), sinks }
+    }
+}

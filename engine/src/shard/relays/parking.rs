@@ -1,0 +1,239 @@
+//! Dead letters: lanes that wait for another try, so that their sink can go on for everybody else.
+
+use super::{check_count, check_said, len_of};
+use crate::bounds::Bounds;
+use crate::group_state::Events;
+use crate::shard::Shard;
+use crate::stored_map::StoredMap;
+use crate::{
+    Event, Lane, LaneFilter, LaneProgress, LaneView, Lanes, MendLanes, Outcome, PARKED_PER_ANSWER_MAX, Parcel,
+    ParcelId, ParkDeliveries, ParkDelivery, ParkedView, Refusal, Remedy, Setback, ShowtimeId, Timestamp,
+};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// What a parcel counts for at least, so that the bounds on bytes hold for its memory, and for the number of parcels.
+const COUNTS_FOR_MIN: usize = 256;
+/// No more parcels are added to an answer that has so many bytes.
+const ANSWER_LEN: usize = 256 << 10;
+
+/// The number of the sink, the receiver, the showtime or 0, and the key.
+type LaneKey = [u64; 4];
+
+#[derive(Debug, Default)]
+pub(super) struct Parking {
+    pub(super) lanes: StoredMap<4, Parked>,
+    /// By their lane and their id.
+    pub(super) parcels: StoredMap<6, Parcel>,
+    /// What the parcels of each sink and receiver count for. Derived.
+    pub(super) taken: BTreeMap<[u64; 2], usize>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(super) struct Parked {
+    /// How many parcels it has: at least one.
+    len: u64,
+    failures: u32,
+    setback: Setback,
+}
+
+fn key_of(sink: u64, lane: Lane) -> LaneKey {
+    [sink, lane.receiver, lane.showtime.map_or(0, |showtime| showtime.0), lane.key]
+}
+
+fn lane_of(&[_, receiver, showtime, key]: &LaneKey) -> Lane {
+    Lane { receiver, showtime: (showtime != 0).then_some(ShowtimeId(showtime)), key }
+}
+
+fn parcel_key([sink, receiver, showtime, key]: LaneKey, (sequence, part): ParcelId) -> [u64; 6] {
+    [sink, receiver, showtime, key, sequence, part]
+}
+
+/// How the keys of these lanes begin.
+fn prefix(sink: u64, lanes: Lanes) -> Vec<u64> {
+    match lanes {
+        Lanes::All => vec![sink],
+        Lanes::Of(receiver) => vec![sink, receiver],
+        Lanes::One(lane) => key_of(sink, lane).to_vec(),
+    }
+}
+
+fn counts_for(parcel: &Parcel) -> usize {
+    len_of(parcel).max(COUNTS_FOR_MIN)
+}
+
+impl Parking {
+    /// Parks all of the parcels, or none. No receiver gets more than half of the room that the others have left.
+    pub(super) fn park(&mut self, sink: u64, ask: &ParkDelivery, bounds: &Bounds) -> bool {
+        let lane = key_of(sink, ask.lane);
+        let mut new: BTreeMap<_, _> = ask.parcels.iter().map(|it| (parcel_key(lane, it.id()), it)).collect();
+        new.retain(|key, _| !self.parcels.contains_key(key));
+        if new.is_empty() {
+            return true;
+        }
+        let more: usize = new.values().map(|parcel| counts_for(parcel)).sum();
+        let own = self.taken.get(&[sink, ask.lane.receiver]).copied().unwrap_or(0);
+        let others = self.taken.values().sum::<usize>() - own;
+        let is_new = !self.lanes.contains_key(&lane);
+        if 2 * (own + more) + others > bounds.parked_len_max || is_new && self.lanes.len() >= bounds.lanes_max {
+            return false;
+        }
+
+        if is_new {
+            self.lanes.insert(lane, Parked { len: 0, failures: 0, setback: ask.setback.clone() });
+        }
+        self.lanes.get_mut(lane).expect("it is parked").len += new.len() as u64;
+        self.taken.insert([sink, ask.lane.receiver], own + more);
+        new.into_iter().for_each(|(key, parcel)| self.parcels.insert(key, parcel.clone()));
+        true
+    }
+
+    /// Takes a parcel out of its lane. Gives whether it was there.
+    fn take(&mut self, lane: LaneKey, id: ParcelId) -> bool {
+        let Some(parcel) = self.parcels.remove(parcel_key(lane, id)) else { return false };
+        let taken = self.taken.get_mut(&[lane[0], lane[1]]).expect("its parcels count");
+        *taken -= counts_for(&parcel);
+        if *taken == 0 {
+            self.taken.remove(&[lane[0], lane[1]]);
+        }
+        let parked = self.lanes.get_mut(lane).expect("a parcel has a lane");
+        parked.len -= 1;
+        if parked.len == 0 {
+            self.lanes.remove(lane);
+        }
+        true
+    }
+
+    /// Makes a lane due now, if it is parked, and forgets its failures.
+    pub(super) fn make_due(&mut self, sink: u64, lane: Lane, now: Timestamp) {
+        if let Some(parked) = self.lanes.get_mut(key_of(sink, lane)) {
+            (parked.failures, parked.setback.next_at) = (0, Some(now));
+        }
+    }
+
+    pub(super) fn go_on(&mut self, sink: u64, progress: &LaneProgress, now: Timestamp) {
+        let lane = key_of(sink, progress.lane);
+        progress.delivered.iter().for_each(|&id| _ = self.take(lane, id));
+        if !progress.delivered.is_empty() {
+            self.make_due(sink, progress.lane, now);
+        }
+        if let Some(setback) = &progress.setback
+            && let Some(parked) = self.lanes.get_mut(lane)
+        {
+            (parked.failures, parked.setback) = (parked.failures.saturating_add(1), setback.clone());
+        }
+    }
+
+    /// Of a sink: how many parcels are parked, how many of them are given up, and when the next lane is due.
+    pub(super) fn sums(&self, sink: u64) -> (u64, u64, Option<Timestamp>) {
+        self.lanes.under(&[sink]).fold((0, 0, None), |(all, given_up, first), (_, parked)| {
+            match parked.setback.next_at {
+                Some(at) => (all + parked.len, given_up, Some(first.map_or(at, |first| at.min(first)))),
+                None => (all + parked.len, given_up + parked.len, first),
+            }
+        })
+    }
+
+    pub(super) fn recount(&self) -> BTreeMap<[u64; 2], usize> {
+        let mut taken = BTreeMap::new();
+        self.parcels.iter().for_each(|(key, it)| *taken.entry([key[0], key[1]]).or_default() += counts_for(it));
+        taken
+    }
+
+    pub(super) fn audit(&self) -> Result<(), String> {
+        let mut lens: BTreeMap<LaneKey, u64> = BTreeMap::new();
+        for (&[sink, receiver, showtime, key, sequence, part], parcel) in self.parcels.iter() {
+            if parcel.id() != (sequence, part) {
+                return Err(format!("parcel {sequence} calls itself {:?}", parcel.id()));
+            }
+            *lens.entry([sink, receiver, showtime, key]).or_default() += 1;
+        }
+        let is_counted = lens.into_iter().eq(self.lanes.iter().map(|(key, parked)| (*key, parked.len)));
+        if is_counted && self.taken == self.recount() { Ok(()) } else { Err("parked parcels are miscounted".into()) }
+    }
+}
+
+impl Shard {
+    pub(crate) fn park_deliveries(&mut self, ask: &ParkDeliveries) -> Result<Outcome, Refusal> {
+        check_count("parcels", ask.lanes.iter().map(|lane| lane.parcels.len()).sum())?;
+        for lane in &ask.lanes {
+            check_said("why", &lane.setback.why)?;
+            if lane.parcels.is_empty() || lane.lane.showtime == Some(ShowtimeId(0)) {
+                return Err(Refusal::out_of_bounds("lanes", "one has no parcels, or an impossible showtime"));
+            }
+        }
+        let sink = self.leased_by(&ask.sink, ask.owner)?;
+
+        let parked = ask.lanes.iter().map(|lane| self.relays.parking.park(sink, lane, &self.state.bounds));
+        Ok(Outcome::Parked { parked: parked.collect() })
+    }
+
+    pub(crate) fn mend_lanes(&mut self, ask: &MendLanes, events: &mut Events) -> Result<Outcome, Refusal> {
+        let sink = self.relays.number(&ask.sink).ok_or(Refusal::NoSuchSink)?;
+
+        let (now, max, parking) = (self.state.now, self.state.bounds.mended_per_step, &mut self.relays.parking);
+        let prefix = prefix(sink, ask.lanes);
+        let lanes = parking.lanes.under(&prefix);
+        let mut chosen: Vec<(LaneKey, Option<ParcelId>)> = match ask.remedy {
+            Remedy::Retry => {
+                let waiting = lanes.filter(|(_, parked)| parked.setback.next_at.is_none_or(|at| at > now));
+                waiting.take(max + 1).map(|(lane, _)| (*lane, None)).collect()
+            }
+            Remedy::Skip(id) => {
+                let having = lanes.filter(|(lane, _)| parking.parcels.contains_key(&parcel_key(**lane, id)));
+                having.take(max + 1).map(|(lane, _)| (*lane, Some(id))).collect()
+            }
+            Remedy::Drop => {
+                let parcels = parking.parcels.under(&prefix).take(max + 1);
+                parcels.map(|(key, parcel)| ([key[0], key[1], key[2], key[3]], Some(parcel.id()))).collect()
+            }
+        };
+        let has_more = chosen.len() > max;
+        chosen.truncate(max);
+        for &(lane, parcel) in &chosen {
+            parcel.into_iter().for_each(|id| _ = parking.take(lane, id));
+            if ask.remedy != Remedy::Drop {
+                parking.make_due(sink, lane_of(&lane), now);
+            }
+        }
+        if !chosen.is_empty() {
+            events.push_group(Event::LanesMended { sink: ask.sink.clone() });
+        }
+        Ok(Outcome::Mended { count: chosen.len() as u64, has_more })
+    }
+
+    pub(crate) fn lane_views(&self, filter: &LaneFilter) -> Vec<LaneView> {
+        let (Some(sink), parking) = (self.relays.number(&filter.sink), &self.relays.parking) else { return Vec::new() };
+        let prefix = prefix(sink, filter.lanes);
+        let Some((&first, _)) = parking.lanes.under(&prefix).next() else { return Vec::new() };
+        let after = filter.after.map(|lane| key_of(sink, lane));
+        let lanes = parking.lanes.range(first.max(after.unwrap_or(first))..).filter(|(key, _)| Some(**key) != after);
+        let view = |(key, parked): (&LaneKey, &Parked)| {
+            let (_, first) = parking.parcels.under(key).next().expect("a lane has a parcel");
+            LaneView {
+                lane: lane_of(key),
+                len: parked.len,
+                first: first.id(),
+                kind: first.record.event.kind().to_owned(),
+                since: first.record.at,
+                failures: parked.failures,
+                setback: parked.setback.clone(),
+            }
+        };
+        let limit = filter.limit.min(PARKED_PER_ANSWER_MAX) as usize;
+        lanes.take_while(|(key, _)| key.starts_with(&prefix)).take(limit).map(view).collect()
+    }
+
+    pub(crate) fn parked_view(&self, sink: &str, lane: Lane, limit: u32) -> ParkedView {
+        let Some(lane) = self.relays.number(sink).map(|sink| key_of(sink, lane)) else { return ParkedView::default() };
+        let (parking, mut len) = (&self.relays.parking, 0);
+        let parcels = parking.parcels.under(&lane).take(limit.min(PARKED_PER_ANSWER_MAX) as usize);
+        let parcels = parcels.map(|(_, parcel)| parcel).take_while(|parcel| {
+            let has_room = len < ANSWER_LEN;
+            len += len_of(parcel);
+            has_room
+        });
+        let failures = parking.lanes.get(&lane).map_or(0, |parked| parked.failures);
+        ParkedView { parcels: parcels.cloned().collect(), failures }
+    }
+}
