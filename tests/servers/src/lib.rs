@@ -1,1 +1,25 @@
 //! Real mail servers and brokers for tests, and the troubles that they can have.
+//!
+//! Each server has a fresh directory and free ports on loopback, and ends when it is dropped. Where its program is not
+//! installed, `start` says so and gives `None`. With `VESTIBULE_SERVERS=required` it panics instead, so CI skips nothing.
+//!
+//! `process`: runs a program. `trouble`: what can go wrong. `proxy`: stands before a server and makes trouble for it.
+//! `brokers`, behind the feature of that name: NATS, RabbitMQ and Kafka.
+
+#[cfg(feature = "brokers")]
+mod brokers;
+mod fake_smtp;
+mod imap;
+mod process;
+mod proxy;
+mod smtp;
+mod trouble;
+
+#[cfg(feature = "brokers")]
+pub use brokers::{BrokerServer, Held, Kafka, Nats, Rabbit};
+pub use fake_smtp::{FakeMail, FakeSmtp};
+pub use imap::ImapServer;
+pub use process::{Process, find_program, free_port, skip, wait_until};
+pub use proxy::Proxy;
+pub use smtp::{Received, SmtpServer};
+pub use trouble::Trouble;

@@ -1,0 +1,101 @@
+//! Lends each call a connection of its own, and holds it to the deadline.
+//!
+//! A call puts its link back only when no answer is half read. A call that is dropped or late closes its link, so an old
+//! confirmation is never taken for that of another message.
+
+use crate::client::{Client, Failure};
+use crate::message::{Message, Unpublished};
+use futures::future::BoxFuture;
+use parking_lot::Mutex;
+use std::time::Duration;
+use tokio::sync::Semaphore;
+use tokio::time::{Instant, timeout};
+
+/// How long a call may take, from waiting for a connection to the last confirmation.
+pub const PATIENCE: Duration = Duration::from_secs(10);
+/// The most calls that talk to the broker at once. Others wait.
+const LINKS_MAX: usize = 16;
+/// A link that has carried nothing for so long is not used again: routers forget quiet connections and tell nobody.
+const IDLE_MAX: Duration = Duration::from_secs(180);
+/// The longest reason, in characters. A part of it may be the broker's own words.
+const WHY_LEN_MAX: usize = 400;
+
+/// A pool, whatever its kind of broker.
+pub(crate) trait Publish: Send + Sync {
+    fn publish<'a>(&'a self, messages: &'a [Message]) -> BoxFuture<'a, Result<(), Unpublished>>;
+}
+
+pub(crate) struct Pool<C: Client> {
+    client: C,
+    turns: Semaphore,
+    /// Each with the time of its last confirmation.
+    idle: Mutex<Vec<(C::Link, Instant)>>,
+}
+
+impl<C: Client> Publish for Pool<C> {
+    fn publish<'a>(&'a self, messages: &'a [Message]) -> BoxFuture<'a, Result<(), Unpublished>> {
+        Box::pin(async move {
+            let mut published = 0;
+            let late = || Failure::Broken(format!("the broker did not confirm within {} seconds", PATIENCE.as_secs()));
+            let sent = timeout(PATIENCE, self.send_all(messages, &mut published)).await;
+            sent.unwrap_or_else(|_| Err(late())).map_err(|failure| {
+                let is_final = matches!(failure, Failure::Final(_));
+                let (Failure::Broken(why) | Failure::Refused(why) | Failure::Final(why)) = failure;
+                let why = why.chars().filter(|letter| !letter.is_control()).take(WHY_LEN_MAX).collect();
+                Unpublished { published, why, is_final }
+            })
+        })
+    }
+}
+
+impl<C: Client> Pool<C> {
+    pub(crate) fn boxed(client: C) -> Box<dyn Publish> {
+        Box::new(Self { client, turns: Semaphore::new(LINKS_MAX), idle: Mutex::default() })
+    }
+
+    async fn send_all(&self, messages: &[Message], published: &mut usize) -> Result<(), Failure> {
+        let flawed = messages.iter().enumerate().find_map(|(index, message)| Some((index, message.flaw()?)));
+        let sound = &messages[..flawed.map_or(messages.len(), |(index, _)| index)];
+        if !sound.is_empty() {
+            let _turn = self.turns.acquire().await;
+            let sent = match self.take_idle() {
+                Some((link, used_at)) => Some(self.send_on(link, used_at, sound, published).await),
+                None => None,
+            };
+            match sent {
+                // The broker may have closed a link while it was idle. That is no trouble to report yet.
+                None | Some(Err(Failure::Broken(_))) => {
+                    self.send_on(self.client.connect().await?, Instant::now(), sound, published).await?;
+                }
+                Some(sent) => sent?,
+            }
+        }
+        flawed.map_or(Ok(()), |(_, why)| Err(Failure::Final(why.to_owned())))
+    }
+
+    async fn send_on(
+        &self,
+        mut link: C::Link,
+        mut used_at: Instant,
+        messages: &[Message],
+        published: &mut usize,
+    ) -> Result<(), Failure> {
+        let sent = loop {
+            let Some([first, rest @ ..]) = messages.get(*published..) else { break Ok(()) };
+            match self.client.send(&mut link, first, rest).await {
+                Ok(count) => (*published, used_at) = (*published + count, Instant::now()),
+                Err(failure) => break Err(failure),
+            }
+        };
+        if matches!(sent, Ok(()) | Err(Failure::Refused(_))) {
+            self.idle.lock().push((link, used_at));
+        }
+        sent
+    }
+
+    fn take_idle(&self) -> Option<(C::Link, Instant)> {
+        let mut idle = self.idle.lock();
+        idle.retain(|(_, used_at)| used_at.elapsed() < IDLE_MAX);
+        idle.pop()
+    }
+}

@@ -1,0 +1,124 @@
+//! What an operator writes about a broker: one table of a TOML file.
+
+use serde::Deserialize;
+use serde::de::{Deserializer, Error};
+use std::fmt;
+use std::path::PathBuf;
+
+/// Which broker, and how to reach it. [`Broker::new`](crate::Broker::new) checks the values.
+#[derive(Clone, Deserialize)]
+#[serde(tag = "kind", rename_all = "lowercase")]
+pub enum BrokerSettings {
+    /// NATS with JetStream.
+    Nats(NatsSettings),
+    /// Kafka, or whatever speaks its protocol.
+    Kafka(KafkaSettings),
+    /// RabbitMQ.
+    Rabbitmq(RabbitmqSettings),
+}
+
+/// The keys of `kind = "nats"`.
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct NatsSettings {
+    /// `nats://host:4222`, or `tls://host:4222`.
+    pub url: String,
+    /// What every subject begins with: `vestibule`, unless told. A stream must take `vestibule.>`.
+    #[serde(default = "default_subject")]
+    pub subject: String,
+    /// Goes with `password`.
+    pub user: Option<String>,
+    /// Goes with `user`.
+    pub password: Option<Secret>,
+    /// Instead of `user` and `password`.
+    pub token: Option<Secret>,
+    /// A PEM file with the authorities to trust, instead of the public ones.
+    pub ca_file: Option<PathBuf>,
+}
+
+/// The keys of `kind = "kafka"`.
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct KafkaSettings {
+    /// Some servers of the cluster, each as `host:9092`. They name the others.
+    pub servers: Vec<String>,
+    /// The topic of all events.
+    pub topic: String,
+    /// Whether to speak TLS.
+    #[serde(default)]
+    pub tls: bool,
+    /// A PEM file with the authorities to trust, instead of the public ones.
+    pub ca_file: Option<PathBuf>,
+    /// How to log in, if the cluster asks for it.
+    pub sasl: Option<Sasl>,
+}
+
+/// A login to Kafka.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Sasl {
+    /// How the password is proved.
+    pub mechanism: Mechanism,
+    /// Who logs in.
+    pub user: String,
+    /// Their password.
+    pub password: Secret,
+}
+
+/// How a password is proved to Kafka.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+pub enum Mechanism {
+    /// `plain`: the password itself is sent, so use it with TLS.
+    #[serde(rename = "plain", alias = "PLAIN")]
+    Plain,
+    /// `scram-sha-256`.
+    #[serde(rename = "scram-sha-256", alias = "SCRAM-SHA-256")]
+    ScramSha256,
+    /// `scram-sha-512`.
+    #[serde(rename = "scram-sha-512", alias = "SCRAM-SHA-512")]
+    ScramSha512,
+}
+
+/// The keys of `kind = "rabbitmq"`.
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RabbitmqSettings {
+    /// `amqp://host:5672`, or `amqps://host:5671`.
+    pub url: String,
+    /// `/`, unless told.
+    #[serde(default = "default_virtual_host")]
+    pub virtual_host: String,
+    /// The exchange of all events. It must route each of them to a queue.
+    pub exchange: String,
+    /// Who logs in.
+    pub user: String,
+    /// Their password.
+    pub password: Secret,
+    /// A PEM file with the authorities to trust, instead of the public ones.
+    pub ca_file: Option<PathBuf>,
+}
+
+/// A password or a token. It is never printed.
+#[derive(Clone)]
+pub struct Secret(pub(crate) String);
+
+impl fmt::Debug for Secret {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("(secret)")
+    }
+}
+
+impl<'de> Deserialize<'de> for Secret {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        // The usual error would repeat the value.
+        String::deserialize(deserializer).map(Self).map_err(|_| Error::custom("a password or token needs quotes"))
+    }
+}
+
+fn default_subject() -> String {
+    "vestibule".to_owned()
+}
+
+fn default_virtual_host() -> String {
+    "/".to_owned()
+}

@@ -1,0 +1,8 @@
+//! The crate from outside. `settings` needs no server. `real` starts each broker once, and takes it through `story`.
+#![allow(clippy::unwrap_used, reason = "the helpers of tests may panic too")]
+
+#[cfg(all(feature = "nats", feature = "kafka", feature = "rabbitmq"))]
+mod real;
+mod settings;
+#[cfg(all(feature = "nats", feature = "kafka", feature = "rabbitmq"))]
+mod story;

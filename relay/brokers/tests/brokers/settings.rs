@@ -1,0 +1,52 @@
+//! What an operator is told about settings that cannot work.
+
+use vestibule_brokers::{Broker, BrokerSettings};
+
+const NATS: &str = "kind = 'nats'\nurl = 'nats://localhost'\n";
+const KAFKA: &str = "kind = 'kafka'\nservers = ['localhost:9092', '[::1]']\ntopic = 'events'\n";
+const RABBITMQ: &str = "kind = 'rabbitmq'\nurl = 'amqps://localhost/'\nexchange = 'x'\nuser = 'u'\npassword = '4711'\n";
+
+fn complaint(table: &str) -> Option<String> {
+    match toml::from_str::<BrokerSettings>(table) {
+        Ok(settings) => Broker::new(&settings).err().map(|error| error.to_string()),
+        Err(error) => Some(error.message().to_owned()),
+    }
+}
+
+#[test]
+fn a_kind_works_or_names_its_feature() {
+    for (table, feature, is_built_in) in [
+        (NATS, "nats", cfg!(feature = "nats")),
+        (KAFKA, "kafka", cfg!(feature = "kafka")),
+        (RABBITMQ, "rabbitmq", cfg!(feature = "rabbitmq")),
+    ] {
+        let missing = format!("this program was built without {feature}: build it with `--features {feature}`");
+        assert_eq!(complaint(table), (!is_built_in).then_some(missing));
+    }
+}
+
+#[cfg(all(feature = "nats", feature = "kafka", feature = "rabbitmq"))]
+#[test]
+fn a_mistake_is_named_and_no_secret_is() {
+    for (table, expected) in [
+        (format!("{NATS}topic = 'events'"), "unknown field `topic`"),
+        (format!("{NATS}subject = 'events.>'"), "`subject` must be words"),
+        (format!("{NATS}password = '4711'"), "`user` and `password` go together"),
+        (format!("{NATS}token = 4711"), "needs quotes"),
+        (format!("{NATS}token = '4711'\nuser = 'u'\npassword = '4711'"), "`token` cannot be used with `user`"),
+        (format!("{NATS}ca_file = 'Cargo.toml'"), "without TLS"),
+        (NATS.replace("//", "//u:4711@"), "`url` must hold no login"),
+        (NATS.replace("nats:", "http:"), "`url` must be nats://host:port or tls://host:port"),
+        (KAFKA.replace("9092", "port"), "`servers` must list"),
+        (KAFKA.replace("'localhost:9092', '[::1]'", ""), "`servers` must list"),
+        (KAFKA.replace("events", "all events"), "`topic` must be"),
+        (format!("{KAFKA}sasl = {{ mechanism = 'gssapi', user = 'u', password = '4711' }}"), "scram-sha-512"),
+        (format!("{RABBITMQ}ca_file = 'missing.pem'"), "`ca_file` cannot be read"),
+        (format!("{RABBITMQ}ca_file = 'Cargo.toml'"), "`ca_file` holds no certificate"),
+        (RABBITMQ.replace("'x'", "''"), "`exchange` must have"),
+        (RABBITMQ.replace("localhost/", "localhost/shop"), "`url` must be"),
+    ] {
+        let complaint = complaint(&table).unwrap_or_default();
+        assert!(complaint.contains(expected) && !complaint.contains("4711"), "{table}\n=> {complaint}");
+    }
+}

@@ -1,0 +1,106 @@
+//! Stands before Tansu, which has no limits of its own, and refuses batches as Kafka would.
+
+use super::MESSAGE_LEN_MAX;
+use std::io;
+use std::net::Ipv4Addr;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+use tokio::net::{TcpListener, TcpStream};
+use tokio::task::{JoinHandle, JoinSet};
+
+/// The key and version with which a request to store a batch begins.
+const PRODUCE_V3: [u8; 4] = [0, 0, 0, 3];
+/// The key with which a question for the servers' addresses begins.
+const METADATA: [u8; 2] = [0, 3];
+const MESSAGE_TOO_LARGE: u16 = 10;
+const STORAGE_ERROR: u16 = 56;
+
+pub(super) struct Limits {
+    port: u16,
+    is_full: Arc<AtomicBool>,
+    task: JoinHandle<()>,
+}
+
+impl Limits {
+    /// Listens on a free port. Where the server names `hidden_port` as its address, clients are told this one instead.
+    pub(super) async fn start(server_port: u16, hidden_port: Option<u16>) -> Self {
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.expect("loopback has a free port");
+        let port = listener.local_addr().expect("a listener has an address").port();
+        let is_full = Arc::new(AtomicBool::new(false));
+        let shared = is_full.clone();
+        let task = tokio::spawn(async move {
+            let mut connections = JoinSet::new();
+            while let Ok((client, _)) = listener.accept().await {
+                while connections.try_join_next().is_some() {}
+                connections.spawn(serve(client, server_port, hidden_port, shared.clone()));
+            }
+        });
+        Self { port, is_full, task }
+    }
+
+    pub(super) fn port(&self) -> u16 {
+        self.port
+    }
+
+    pub(super) fn set_full(&self, is_full: bool) {
+        self.is_full.store(is_full, Ordering::SeqCst);
+    }
+}
+
+impl Drop for Limits {
+    fn drop(&mut self) {
+        self.task.abort();
+    }
+}
+
+async fn serve(
+    mut client: TcpStream,
+    server_port: u16,
+    hidden_port: Option<u16>,
+    is_full: Arc<AtomicBool>,
+) -> io::Result<()> {
+    let mut server = TcpStream::connect((Ipv4Addr::LOCALHOST, server_port)).await?;
+    loop {
+        let request = read(&mut client).await?;
+        let mut answer = if request.starts_with(&PRODUCE_V3) && request.len() > MESSAGE_LEN_MAX {
+            refusal(&request, MESSAGE_TOO_LARGE)
+        } else if request.starts_with(&PRODUCE_V3) && is_full.load(Ordering::SeqCst) {
+            refusal(&request, STORAGE_ERROR)
+        } else {
+            write(&mut server, &request).await?;
+            read(&mut server).await?
+        };
+        if let Some(hidden_port) = hidden_port.filter(|_| request.starts_with(&METADATA)) {
+            let address = |port: u16| [b"127.0.0.1\0\0".as_slice(), &port.to_be_bytes()].concat();
+            let (old, new) = (address(hidden_port), address(client.local_addr()?.port()));
+            let at = answer.windows(old.len()).position(|bytes| bytes == old).expect("the server names itself");
+            answer[at..at + new.len()].copy_from_slice(&new);
+        }
+        write(&mut client, &answer).await?;
+    }
+}
+
+/// The answer to a request with one partition and no transaction. It repeats the request's id, topic and partition.
+fn refusal(request: &[u8], code: u16) -> Vec<u8> {
+    let after_text = |at: usize| at + 2 + usize::from(u16::from_be_bytes([request[at], request[at + 1]]));
+    // The client's name is followed by the transaction (2 bytes), the acks (2) and the timeout (4).
+    let topics = after_text(8) + 8;
+    let place = &request[topics..after_text(topics + 4) + 8];
+    let (no_offset_and_time, no_throttle) = ([0xff; 16], [0; 4]);
+    [&request[4..8], place, &code.to_be_bytes(), &no_offset_and_time, &no_throttle].concat()
+}
+
+async fn read(stream: &mut TcpStream) -> io::Result<Vec<u8>> {
+    let len = stream.read_u32().await?;
+    if len > 64 << 20 {
+        return Err(io::ErrorKind::InvalidData.into());
+    }
+    let mut frame = vec![0; len as usize];
+    stream.read_exact(&mut frame).await?;
+    Ok(frame)
+}
+
+async fn write(stream: &mut TcpStream, frame: &[u8]) -> io::Result<()> {
+    stream.write_all(&[&(frame.len() as u32).to_be_bytes(), frame].concat()).await
+}

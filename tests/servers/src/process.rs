@@ -1,0 +1,101 @@
+//! Runs a server's program, and ends it with all its children.
+
+use std::fs::File;
+use std::io::Write;
+use std::net::Ipv4Addr;
+use std::os::unix::process::CommandExt;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::time::Duration;
+use tokio::net::TcpStream;
+use tokio::time::{Instant, sleep};
+
+/// How long a server may take to get ready. It is long because the machine may be busy with other tests.
+const PATIENCE: Duration = Duration::from_secs(120);
+
+/// A running program. Dropping it kills the program and its children, with no time to clean up.
+pub struct Process {
+    child: Child,
+    /// Kills the program's process group when its input closes. That also happens when the test itself is killed.
+    watchdog: Child,
+    log: PathBuf,
+}
+
+impl Process {
+    /// Starts a program, which appends all that it prints to the file `log`.
+    pub fn spawn(command: &mut Command, log: &Path) -> Self {
+        let file = File::options().create(true).append(true).open(log).expect("the log can be opened");
+        command.stdin(Stdio::null()).stdout(file.try_clone().expect("the log can be shared")).stderr(file);
+        let child = command.process_group(0).spawn().expect("the program starts");
+        let watchdog = Command::new("sh")
+            .args(["-c", &format!("read _; kill -s KILL -- -{}", child.id())])
+            .stdin(Stdio::piped())
+            .stdout(Stdio::null())
+            .stderr(Stdio::null())
+            .process_group(0)
+            .spawn()
+            .expect("a shell starts");
+        Self { child, watchdog, log: log.to_owned() }
+    }
+
+    /// Waits until the program listens on a port of loopback. Panics with its log if it ends first.
+    pub async fn wait_for_port(&mut self, port: u16) {
+        let deadline = Instant::now() + PATIENCE;
+        while TcpStream::connect((Ipv4Addr::LOCALHOST, port)).await.is_err() {
+            let has_ended = self.child.try_wait().expect("the program is our child").is_some();
+            assert!(!has_ended && Instant::now() < deadline, "nothing listens on port {port}:\n{}", self.log());
+            sleep(Duration::from_millis(20)).await;
+        }
+    }
+
+    /// What the program has printed so far.
+    pub fn log(&self) -> String {
+        String::from_utf8_lossy(&std::fs::read(&self.log).unwrap_or_default()).into_owned()
+    }
+}
+
+impl Drop for Process {
+    fn drop(&mut self) {
+        // Waiting closes the watchdog's input.
+        let _ = self.watchdog.wait();
+        let _ = self.child.wait();
+    }
+}
+
+/// Finds a program by its whole path, or by its name on `PATH` and in `/usr/sbin`. If it is missing, see [`skip`].
+pub fn find_program(name: &str, how_to_install: &str) -> Option<PathBuf> {
+    let path = std::env::var_os("PATH").unwrap_or_default();
+    let directories = std::env::split_paths(&path).chain(["/usr/sbin".into()]);
+    let found = directories.map(|directory| directory.join(name)).find(|program| program.is_file());
+    if found.is_none() {
+        skip(name, how_to_install);
+    }
+    found
+}
+
+/// Says that a test is skipped because something is not installed. Panics if `VESTIBULE_SERVERS` is `required`.
+pub fn skip(name: &str, how_to_install: &str) {
+    let missing = format!("{name} is not installed; {how_to_install}");
+    assert!(std::env::var_os("VESTIBULE_SERVERS").is_none_or(|value| value != "required"), "{missing}");
+    // Tests hide what `eprintln!` prints unless they fail.
+    let _ = writeln!(std::io::stderr(), "SKIPPED: {missing}");
+}
+
+/// A port of loopback on which nothing listens just now.
+pub fn free_port() -> u16 {
+    let listener = std::net::TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("loopback has a free port");
+    listener.local_addr().expect("a listener has an address").port()
+}
+
+/// Tries something until it gives a value. Panics, naming `what`, if that takes two minutes.
+pub async fn wait_until<T, F: Future<Output = Option<T>>>(what: &str, mut attempt: impl FnMut() -> F) -> T {
+    let attempts = async {
+        loop {
+            match attempt().await {
+                Some(value) => return value,
+                None => sleep(Duration::from_millis(20)).await,
+            }
+        }
+    };
+    tokio::time::timeout(PATIENCE, attempts).await.unwrap_or_else(|_| panic!("waited in vain until {what}"))
+}
