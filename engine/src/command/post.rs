@@ -47,6 +47,8 @@ pub struct Contact {
     pub phone: Option<String>,
     /// What a service for push messages knows the device by, 1 to 500 bytes.
     pub push: Option<String>,
+    /// The code of the link that opens the place on any device, at most 200 bytes. Empty if there is none.
+    pub place_code: String,
 }
 
 /// Stores or removes the contact of somebody who has a ticket. All contacts of a showtime are removed a day after it has begun.

@@ -13,7 +13,8 @@ fn key(showtime: ShowtimeId, user: UserId) -> [u64; 3] {
 }
 
 fn check(contact: &Contact) -> Result<(), Refusal> {
-    let Contact { language, email, phone, push } = contact;
+    let Contact { language, email, phone, push, place_code } = contact;
+    check_text("placeCode", place_code, 0, 200)?;
     check_language(*language)?;
     email.as_deref().map(check_email).transpose()?;
     phone.as_deref().map(|phone| check_text("phone", phone, 1, 20)).transpose()?;

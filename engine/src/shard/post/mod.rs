@@ -91,7 +91,8 @@ impl Shard {
         if agenda.contacts_end().is_some_and(|end| end <= now) {
             self.forget_contacts(id);
         }
-        self.post.agendas.insert([id.0], Agenda { step_at: now + STEP_PAUSE, ..agenda });
+        agenda.step_at = now + STEP_PAUSE;
+        self.post.agendas.insert([id.0], agenda);
         self.deadlines.replace(None, self.post.due(id), Due::Post(id));
     }
 
