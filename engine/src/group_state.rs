@@ -343,10 +343,8 @@ impl GroupState {
 
     pub(crate) fn acknowledge_events(&mut self, ask: &AcknowledgeEvents) -> Result<Outcome, Refusal> {
         check_sink(&ask.sink)?;
-        let (oldest, last) = (self.journal.records().first() + 1, self.journal.last_sequence());
-        if ask.sequence > last {
-            return Err(Refusal::out_of_bounds("sequence", format!("the last event is {last}")));
-        }
+        self.check_sequence(ask.sequence)?;
+        let oldest = self.journal.records().first() + 1;
         let Some(sink) = self.journal.sinks.get_mut(&ask.sink) else {
             return Err(Refusal::NoSuchSink);
         };
@@ -356,6 +354,14 @@ impl GroupState {
 
         sink.acknowledged = ask.sequence.max(sink.acknowledged);
         Ok(Outcome::Done)
+    }
+
+    /// Refuses the number of an event that has not happened yet.
+    pub(crate) fn check_sequence(&self, sequence: Sequence) -> Result<(), Refusal> {
+        match self.journal.last_sequence() {
+            last if sequence > last => Err(Refusal::out_of_bounds("sequence", format!("the last event is {last}"))),
+            _ => Ok(()),
+        }
     }
 
     pub(crate) fn remove_sink(&mut self, ask: &RemoveSink) -> Result<Outcome, Refusal> {

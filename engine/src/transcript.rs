@@ -99,7 +99,9 @@ fn after(refusal: &Refusal) -> Option<Refusal> {
         Refusal::AddressLimit { .. } => Some(Refusal::DrawAnnounced { opens_at: Timestamp(MARK.into()) }),
         Refusal::DrawAnnounced { .. } => Some(Refusal::VenueTaken),
         Refusal::VenueTaken => Some(Refusal::ShowtimeCanceled),
-        Refusal::ShowtimeCanceled => None,
+        Refusal::ShowtimeCanceled => Some(Refusal::NotLeased),
+        Refusal::NotLeased => Some(Refusal::NoSuchDelivery),
+        Refusal::NoSuchDelivery => None,
     }
 }
 

@@ -41,7 +41,7 @@ pub struct SetLanguage {
 pub struct Contact {
     /// In which language.
     pub language: LanguageCode,
-    /// As the address of an order.
+    /// An address of 3 to 254 bytes with an `@` inside, without white space and control characters.
     pub email: Option<String>,
     /// A telephone number, 1 to 20 bytes.
     pub phone: Option<String>,
@@ -157,7 +157,8 @@ pub const SETTINGS_MAX: usize = 64;
 pub const SETTING_LEN_MAX: usize = 16 << 10;
 
 /// Stores or removes a setting of a house in the directory, such as an endpoint for webhooks. Buyers never see it. Gateways
-/// and relays know the names and what they mean. Answers [`Outcome::Stored`](crate::Outcome::Stored).
+/// and relays know the names and what they mean. All values of a house have 128 KiB at most. Answers
+/// [`Outcome::Stored`](crate::Outcome::Stored).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PutSetting {
     /// Of which house.

@@ -127,7 +127,8 @@ pub struct ParkDeliveries {
     pub sink: String,
     /// As in the lease.
     pub owner: u128,
-    /// Each is parked whole, or for lack of room not at all.
+    /// Each is parked whole, or for lack of room not at all. No receiver gets more than half of the bytes, or of the lanes,
+    /// that the others have left.
     pub lanes: Vec<ParkDelivery>,
 }
 

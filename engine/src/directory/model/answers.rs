@@ -35,7 +35,7 @@ impl Model {
             questions.extend((0..=5).map(|version| DirectoryQuery::SeatMap { venue: id, version }));
         }
         for id in (0..=self.organisations.len() as u64 + 1).map(OrganisationId) {
-            questions.extend([DirectoryQuery::Drafts(id), DirectoryQuery::Venues(id)]);
+            questions.extend([DirectoryQuery::Drafts(id), DirectoryQuery::Venues(id), DirectoryQuery::Settings(id)]);
         }
         for id in (0..=self.events_made + 1).map(EventId) {
             questions.extend([DirectoryQuery::Event(id), DirectoryQuery::Showtimes(id)]);
@@ -54,6 +54,8 @@ impl Model {
             venue: VenueId(1),
             starts: vec![Timestamp(hours * 3_600_000), Timestamp(2 + hours)],
         }));
+        let afters = self.showtimes.iter().map(|record| Some(record.showtime)).chain([None]);
+        questions.extend(afters.map(|after| DirectoryQuery::Starts { from: Timestamp(dice.below(4)), after }));
         let of = |id| {
             [ProfileOf::Organisation(OrganisationId(id)), ProfileOf::Venue(VenueId(id)), ProfileOf::Event(EventId(id))]
         };
@@ -138,6 +140,8 @@ impl Model {
                 }),
                 successor: self.successors.iter().find(|(old, _)| old == id).map(|(_, new)| *new),
             },
+            DirectoryQuery::Settings(id) => DirectoryAnswer::Settings(self.settings(*id)),
+            DirectoryQuery::Starts { from, after } => DirectoryAnswer::Starts(self.starts(*from, *after)),
             DirectoryQuery::Level => DirectoryAnswer::Level(self.level),
             DirectoryQuery::Billing(id) => {
                 let moved = self.moves.iter().rfind(|(of, _)| of == id).map(|(_, moved)| moved.clone());

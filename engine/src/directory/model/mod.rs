@@ -2,8 +2,9 @@
 //! nothing derived and nothing counted in advance. After every command, replies, events, answers and audit of the
 //! machine must equal those of the model.
 //!
-//! The commands are sorted by topic into [`catalogue`], [`drafts`], [`overlap`], [`amend`], [`people`], [`cluster`] and [`group`]. In tests,
-//! `answers` answers queries, and `random` plays random commands to machine and model side by side.
+//! The commands are sorted by topic into [`catalogue`], [`drafts`], [`overlap`], [`amend`], [`settings`], [`people`],
+//! [`cluster`] and [`group`]. In tests, `answers` answers queries, and `random` plays random commands to machine and
+//! model side by side.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
 #![cfg_attr(not(test), allow(dead_code, reason = "tests look at the rest of it"))]
@@ -19,6 +20,7 @@ mod overlap;
 mod people;
 #[cfg(test)]
 mod random;
+mod settings;
 
 use crate::bounds::Bounds;
 use crate::*;
@@ -82,6 +84,8 @@ pub struct Model {
     /// Every move and every change of a profile, the newest last.
     moves: Vec<(ShowtimeId, Move)>,
     profile_changes: Vec<ChangeProfile>,
+    /// Every change of a setting, the newest last.
+    setting_changes: Vec<PutSetting>,
     /// New showtimes get higher numbers than this.
     showtimes_made: u64,
     pub(super) users: Vec<UserRecord>,
@@ -168,6 +172,7 @@ impl Model {
             successors: Vec::new(),
             moves: Vec::new(),
             profile_changes: Vec::new(),
+            setting_changes: Vec::new(),
             showtimes_made: 0,
             users: Vec::new(),
             nodes: BTreeMap::new(),
@@ -209,6 +214,7 @@ impl Model {
             Self::execute_drafts,
             Self::execute_overlap,
             Self::execute_amend,
+            Self::execute_settings,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))

@@ -202,6 +202,14 @@ fn show(answer: &DirectoryAnswer) -> String {
         DirectoryAnswer::Drafts(found) => show_list(found, show_draft),
         DirectoryAnswer::Venues(found) => show_list(found, |venue| format!("venue{} {}", venue.venue.0, venue.name)),
         answer @ (DirectoryAnswer::Billing(_) | DirectoryAnswer::Profiles(_) | DirectoryAnswer::Level(_)) => format!("{answer:?}"),
+        DirectoryAnswer::Settings(all) => {
+            show_list(&Vec::from_iter(all), |(name, setting)| format!("{name}={} v{}", setting.value.0, setting.version))
+        }
+        DirectoryAnswer::Starts(Starts { starts, next, .. }) => {
+            let name = |id: ShowtimeId| format!("{}/{}", id.group(), id.counter());
+            let start = |it: &SetStart| format!("{} at {}s v{}", name(it.showtime), it.starts_at.0 / 1_000, it.version);
+            show_list(starts, start) + &next.map_or(String::new(), |next| format!(", more after {}", name(next)))
+        }
         DirectoryAnswer::Catalogue(part) => format!("{part:?}"),
         DirectoryAnswer::AccessibleHours(hours) => hours.map_or("none".into(), |hours| format!("{hours} hours")),
         DirectoryAnswer::Succession { replaced, successor, .. } => {
@@ -357,6 +365,11 @@ impl World {
             "nodes" => DirectoryQuery::Nodes,
             "placements" => DirectoryQuery::Placements,
             "provisioning" => DirectoryQuery::Provisioning,
+            "settings" => DirectoryQuery::Settings(words.organisation()),
+            "starts" => DirectoryQuery::Starts {
+                from: time("from").unwrap_or_default(),
+                after: words.option("after").map(|text| showtime_id(&text)),
+            },
             "events" => DirectoryQuery::Events(EventFilter {
                 organisation: words.find_id("org").map(OrganisationId),
                 text: words.option("text"),

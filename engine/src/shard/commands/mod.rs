@@ -72,9 +72,7 @@ impl Shard {
             ShardCommand::RegisterSink(ask) => {
                 self.must_be_plain(&ask.sink).and_then(|()| self.state.register_sink(ask))
             }
-            ShardCommand::AcknowledgeEvents(ask) => {
-                self.must_be_plain(&ask.sink).and_then(|()| self.state.acknowledge_events(ask))
-            }
+            ShardCommand::AcknowledgeEvents(ask) => self.acknowledge_plain(ask),
             ShardCommand::RemoveSink(ask) => self.remove_sink(ask),
             ShardCommand::RaiseLevel(ask) => self.raise_level(ask),
             ShardCommand::ChangeHold(ask) => self.change_hold(ask, events),

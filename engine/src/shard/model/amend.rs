@@ -55,7 +55,10 @@ impl Model {
                 self.cancel(&CancelOrder { order, user }).unwrap();
             } else if state == OrderState::Completed {
                 self.refund(order, &OrderPart::Whole, false, &called_off.told.reason).unwrap();
+            } else {
+                continue;
             }
+            self.tell_of(id, Event::BuyerInformed { order, news: News::CalledOff });
         }
         called_off.step_at = self.now + Millis(20);
         self.show_mut(id).called_off = Some(called_off);

@@ -18,9 +18,9 @@ pub(super) struct Answered {
 /// A reader of events.
 #[derive(Debug, Clone)]
 pub(crate) struct ModelSink {
-    acknowledged: Sequence,
+    pub(super) acknowledged: Sequence,
     /// Events that it has not acknowledged were forgotten.
-    is_lapsed: bool,
+    pub(super) is_lapsed: bool,
 }
 
 /// Events are forgotten in pages of this many.
@@ -35,12 +35,21 @@ impl Model {
         let result = match command {
             ShardCommand::Tick => Ok(Outcome::Done),
             ShardCommand::SetLimits(ask) => self.set_limits(ask),
+            ShardCommand::RegisterSink(ask) if self.leases.contains_key(&ask.sink) => Err(Refusal::NotLeased),
+            ShardCommand::AcknowledgeEvents(ask) if self.leases.contains_key(&ask.sink) => {
+                self.check_sequence(ask.sequence).and(Err(Refusal::NotLeased))
+            }
             ShardCommand::RegisterSink(ask) => self.register_sink(ask),
             ShardCommand::AcknowledgeEvents(ask) => self.acknowledge(ask),
             ShardCommand::RaiseLevel(ask) => self.raise_level(ask),
             ShardCommand::RemoveSink(ask) => {
                 check_len("sink", &ask.sink, 1, 100)?;
+                if self.lanes.iter().any(|parked| parked.sink == ask.sink) {
+                    return Err(Refusal::InUse);
+                }
                 self.sinks.remove(&ask.sink);
+                self.leases.remove(&ask.sink);
+                self.logs.retain(|log| log.sink != ask.sink);
                 Ok(Outcome::Done)
             }
             _ => return Ok(None),
@@ -185,16 +194,18 @@ impl Model {
 
     pub(super) fn acknowledge(&mut self, ask: &AcknowledgeEvents) -> Result<Outcome, Refusal> {
         check_len("sink", &ask.sink, 1, 100)?;
-        let last = self.last_sequence();
-        if ask.sequence > last {
-            return Err(bounds("sequence", format!("the last event is {last}")));
-        }
+        self.check_sequence(ask.sequence)?;
         match self.sinks.get_mut(&ask.sink) {
             Some(sink) if sink.is_lapsed => return Err(Refusal::SinkLapsed { oldest: self.forgotten + 1 }),
             Some(sink) => sink.acknowledged = ask.sequence.max(sink.acknowledged),
             None => return Err(Refusal::NoSuchSink),
         }
         Ok(Outcome::Done)
+    }
+
+    pub(super) fn check_sequence(&self, sequence: Sequence) -> Result<(), Refusal> {
+        let last = self.last_sequence();
+        if sequence > last { Err(bounds("sequence", format!("the last event is {last}"))) } else { Ok(()) }
     }
 
     fn kept_bytes(&self) -> u64 {

@@ -3,7 +3,8 @@
 //! those of the model.
 //!
 //! [`show`] is one showtime in its simplest form, [`layout`] its seats. The commands are sorted by topic into [`group`],
-//! [`sale`], [`line`], [`holds`], [`money`], [`transactions`], [`amend`] and [`waitlist`]; [`views`] answers queries.
+//! [`sale`], [`line`], [`holds`], [`money`], [`transactions`], [`amend`], [`waitlist`], [`post`] and [`relays`];
+//! [`views`] answers queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
 #![cfg_attr(not(test), allow(dead_code, reason = "tests look at the rest of it"))]
@@ -16,6 +17,8 @@ mod late;
 mod layout;
 mod line;
 mod money;
+mod post;
+mod relays;
 mod sale;
 mod show;
 mod transactions;
@@ -26,6 +29,7 @@ use crate::bounds::Bounds;
 use crate::*;
 use group::{Answered, ModelSink};
 use holds::ModelHold;
+use relays::{ModelLane, ModelLease, ModelLog};
 use sha2::{Digest, Sha256};
 pub(crate) use show::At;
 #[cfg(test)]
@@ -106,6 +110,12 @@ pub struct Model {
     events_max: u64,
     tickets_max: u64,
     pub(crate) sinks: BTreeMap<String, ModelSink>,
+    /// The sinks that relays serve, all parked lanes in order, and the logs of all receivers.
+    pub(crate) leases: BTreeMap<String, ModelLease>,
+    pub(crate) lanes: Vec<ModelLane>,
+    pub(crate) logs: Vec<ModelLog>,
+    /// The last word on the language of each order.
+    languages: BTreeMap<OrderId, LanguageCode>,
     /// All events ever recorded: event n is at index n - 1.
     records: Vec<EventRecord>,
     /// The bytes that each event takes.
@@ -134,6 +144,7 @@ enum ModelDue {
     Offers(ShowtimeId),
     Resumption(ShowtimeId),
     Repayment(ShowtimeId),
+    Post(ShowtimeId),
 }
 
 /// How many seats and places these are.
@@ -201,6 +212,10 @@ impl Model {
             events_max: 4_000_000,
             tickets_max: 100_000_000,
             sinks: BTreeMap::new(),
+            leases: BTreeMap::new(),
+            lanes: Vec::new(),
+            logs: Vec::new(),
+            languages: BTreeMap::new(),
             records: Vec::new(),
             record_lens: Vec::new(),
             forgotten: 0,
@@ -291,6 +306,7 @@ impl Model {
             dues.extend(show.offers_due.map(|at| (at, ModelDue::Offers(id))));
             let repaying = show.called_off.as_ref().filter(|called_off| !called_off.left.is_empty());
             dues.extend(repaying.map(|called_off| (called_off.step_at, ModelDue::Repayment(id))));
+            dues.extend(show.post.dues().into_iter().map(|at| (at, ModelDue::Post(id))));
         }
         for (&id, hold) in &self.holds {
             dues.push((hold.expires_at, hold.order.map_or(ModelDue::Hold(id), ModelDue::Order)));
@@ -333,6 +349,7 @@ impl Model {
                 ModelDue::Admission(id) => self.admit(id),
                 ModelDue::Offers(id) => self.show_mut(id).offers_due = None,
                 ModelDue::Repayment(id) => self.repay_some(id),
+                ModelDue::Post(id) => self.post_some(id),
                 ModelDue::Resumption(id) => {
                     let now = self.now;
                     self.show_mut(id).still_since = None;
@@ -356,6 +373,8 @@ impl Model {
             Self::execute_late,
             Self::execute_amend,
             Self::execute_transactions,
+            Self::execute_post,
+            Self::execute_relays,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))

@@ -69,6 +69,8 @@ impl Shard {
         let before = agenda.start.replace((starts_at, ask.version)).map(|(before, _)| before);
         if before != Some(starts_at) {
             agenda.remind_at = starts_at.0.checked_sub(DAY.0).map(Timestamp).filter(|at| *at > now);
+            // A reminder that is under way is of the old start.
+            agenda.circulars.retain(|circular| circular.news != News::Reminder);
         }
         if let Some(before) = before.filter(|before| *before != starts_at && showtime.must_take_place().is_ok()) {
             agenda.add(News::Moved, showtime.orders.len(), now);
@@ -97,11 +99,11 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    /// Begins the reminder, if its time has come.
+    /// Begins the reminder, if its time has come and the show is still ahead.
     pub(super) fn remind(&self, id: ShowtimeId, agenda: &mut Agenda, events: &mut Events) {
         let (now, showtime) = (self.state.now, &self.showtimes[&id]);
         if agenda.remind_at.take_if(|at| *at <= now).is_some()
-            && let Some((starts_at, _)) = agenda.start.filter(|_| showtime.must_take_place().is_ok())
+            && let Some((starts_at, _)) = agenda.start.filter(|(at, _)| *at > now && showtime.must_take_place().is_ok())
         {
             agenda.add(News::Reminder, showtime.orders.len(), now);
             events.push(id, Event::ReminderDue { starts_at });
@@ -110,6 +112,10 @@ impl Shard {
 
     /// Takes the first circular to its next orders, the newest first. A move also concerns those who have yet to pay.
     pub(super) fn circulate(&self, id: ShowtimeId, agenda: &mut Agenda, events: &mut Events) {
+        // When a show begins is no news once it is called off.
+        if self.showtimes[&id].must_take_place().is_err() {
+            agenda.circulars.retain(|circular| matches!(circular.news, News::Message(_)));
+        }
         let Some(Circular { news, left: before }) = agenda.circulars.pop_front() else { return };
         let left = before.saturating_sub(self.state.bounds.informed_per_step);
         for &counter in self.showtimes[&id].orders[left as usize..before as usize].iter().rev() {

@@ -70,15 +70,10 @@ impl Shard {
         check_lease(&ask.sink, ask.seconds)?;
         check_count("progress", ask.progress.iter().map(|progress| progress.delivered.len().max(1)).sum())?;
         check_count("tries", ask.tries.len())?;
-        let setbacks = ask.progress.iter().filter_map(|progress| progress.setback.as_ref());
-        setbacks
-            .map(|it| &it.why)
-            .chain(ask.tries.iter().map(|it| &it.said))
-            .try_for_each(|it| check_said("why", it))?;
-        let last = self.state.journal.last_sequence();
-        if ask.sequence > last {
-            return Err(Refusal::out_of_bounds("sequence", format!("the last event is {last}")));
-        }
+        let mut setbacks = ask.progress.iter().filter_map(|progress| progress.setback.as_ref());
+        setbacks.try_for_each(|it| check_said("why", &it.why))?;
+        ask.tries.iter().try_for_each(|it| check_said("said", &it.said))?;
+        self.state.check_sequence(ask.sequence)?;
         let number = self.leased_by(&ask.sink, ask.owner)?;
         self.state.acknowledge_events(&AcknowledgeEvents { sink: ask.sink.clone(), sequence: ask.sequence })?;
 
@@ -98,7 +93,13 @@ impl Shard {
         if self.relays.leases[&[number]].owner == owner { Ok(number) } else { Err(Refusal::NotLeased) }
     }
 
-    /// Refuses a command for sinks that no relay serves.
+    /// Acknowledges events for a sink that no relay serves.
+    pub(crate) fn acknowledge_plain(&mut self, ask: &AcknowledgeEvents) -> Result<Outcome, Refusal> {
+        self.must_be_plain(&ask.sink).or_else(|refusal| self.state.check_sequence(ask.sequence).and(Err(refusal)))?;
+        self.state.acknowledge_events(ask)
+    }
+
+    /// Refuses a sink that relays serve.
     pub(crate) fn must_be_plain(&self, sink: &str) -> Result<(), Refusal> {
         self.relays.number(sink).map_or(Ok(()), |_| Err(Refusal::NotLeased))
     }

@@ -57,7 +57,7 @@ impl Relays {
     }
 
     pub(super) fn finish_load(&mut self) {
-        self.parking.taken = self.parking.recount();
+        self.parking.finish_load();
     }
 }
 

@@ -25,8 +25,36 @@ pub(super) struct Parking {
     pub(super) lanes: StoredMap<4, Parked>,
     /// By their lane and their id.
     pub(super) parcels: StoredMap<6, Parcel>,
-    /// What the parcels of each sink and receiver count for. Derived.
-    pub(super) taken: BTreeMap<[u64; 2], usize>,
+    /// The bytes that the parcels count for. Derived.
+    bytes: Shares,
+    /// The lanes. Derived.
+    lane_counts: Shares,
+}
+
+/// How much of some room is taken: by each receiver of each sink, and in all.
+#[derive(Debug, Default, PartialEq, Eq)]
+struct Shares {
+    each: BTreeMap<[u64; 2], usize>,
+    all: usize,
+}
+
+impl Shares {
+    /// No receiver gets more than half of the room that the others have left.
+    fn has_room(&self, [sink, receiver, ..]: LaneKey, more: usize, max: usize) -> bool {
+        let own = self.each.get(&[sink, receiver]).copied().unwrap_or(0);
+        2 * (own + more) + (self.all - own) <= max
+    }
+
+    fn add(&mut self, [sink, receiver, ..]: LaneKey, more: usize) {
+        *self.each.entry([sink, receiver]).or_default() += more;
+        self.all += more;
+    }
+
+    fn remove(&mut self, [sink, receiver, ..]: LaneKey, less: usize) {
+        let own = self.each.remove(&[sink, receiver]).expect("it was added") - less;
+        self.each.extend((own > 0).then_some(([sink, receiver], own)));
+        self.all -= less;
+    }
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -63,27 +91,29 @@ fn counts_for(parcel: &Parcel) -> usize {
 }
 
 impl Parking {
-    /// Parks all of the parcels, or none. No receiver gets more than half of the room that the others have left.
+    /// Parks all of the parcels, or none.
     pub(super) fn park(&mut self, sink: u64, ask: &ParkDelivery, bounds: &Bounds) -> bool {
         let lane = key_of(sink, ask.lane);
-        let mut new: BTreeMap<_, _> = ask.parcels.iter().map(|it| (parcel_key(lane, it.id()), it)).collect();
+        // Of two with the same id, the first counts.
+        let mut new: BTreeMap<_, _> = ask.parcels.iter().rev().map(|it| (parcel_key(lane, it.id()), it)).collect();
         new.retain(|key, _| !self.parcels.contains_key(key));
         if new.is_empty() {
             return true;
         }
         let more: usize = new.values().map(|parcel| counts_for(parcel)).sum();
-        let own = self.taken.get(&[sink, ask.lane.receiver]).copied().unwrap_or(0);
-        let others = self.taken.values().sum::<usize>() - own;
         let is_new = !self.lanes.contains_key(&lane);
-        if 2 * (own + more) + others > bounds.parked_len_max || is_new && self.lanes.len() >= bounds.lanes_max {
+        if !self.bytes.has_room(lane, more, bounds.parked_len_max)
+            || is_new && !self.lane_counts.has_room(lane, 1, bounds.lanes_max)
+        {
             return false;
         }
 
         if is_new {
             self.lanes.insert(lane, Parked { len: 0, failures: 0, setback: ask.setback.clone() });
+            self.lane_counts.add(lane, 1);
         }
         self.lanes.get_mut(lane).expect("it is parked").len += new.len() as u64;
-        self.taken.insert([sink, ask.lane.receiver], own + more);
+        self.bytes.add(lane, more);
         new.into_iter().for_each(|(key, parcel)| self.parcels.insert(key, parcel.clone()));
         true
     }
@@ -91,15 +121,12 @@ impl Parking {
     /// Takes a parcel out of its lane. Gives whether it was there.
     fn take(&mut self, lane: LaneKey, id: ParcelId) -> bool {
         let Some(parcel) = self.parcels.remove(parcel_key(lane, id)) else { return false };
-        let taken = self.taken.get_mut(&[lane[0], lane[1]]).expect("its parcels count");
-        *taken -= counts_for(&parcel);
-        if *taken == 0 {
-            self.taken.remove(&[lane[0], lane[1]]);
-        }
+        self.bytes.remove(lane, counts_for(&parcel));
         let parked = self.lanes.get_mut(lane).expect("a parcel has a lane");
         parked.len -= 1;
         if parked.len == 0 {
             self.lanes.remove(lane);
+            self.lane_counts.remove(lane, 1);
         }
         true
     }
@@ -134,10 +161,16 @@ impl Parking {
         })
     }
 
-    pub(super) fn recount(&self) -> BTreeMap<[u64; 2], usize> {
-        let mut taken = BTreeMap::new();
-        self.parcels.iter().for_each(|(key, it)| *taken.entry([key[0], key[1]]).or_default() += counts_for(it));
-        taken
+    pub(super) fn finish_load(&mut self) {
+        (self.bytes, self.lane_counts) = self.recount();
+    }
+
+    /// The bytes and the lanes.
+    fn recount(&self) -> (Shares, Shares) {
+        let (mut bytes, mut lanes) = (Shares::default(), Shares::default());
+        self.parcels.iter().for_each(|(&[lane @ .., _, _], parcel)| bytes.add(lane, counts_for(parcel)));
+        self.lanes.keys().for_each(|&lane| lanes.add(lane, 1));
+        (bytes, lanes)
     }
 
     pub(super) fn audit(&self) -> Result<(), String> {
@@ -149,7 +182,12 @@ impl Parking {
             *lens.entry([sink, receiver, showtime, key]).or_default() += 1;
         }
         let is_counted = lens.into_iter().eq(self.lanes.iter().map(|(key, parked)| (*key, parked.len)));
-        if is_counted && self.taken == self.recount() { Ok(()) } else { Err("parked parcels are miscounted".into()) }
+        let (bytes, lanes) = self.recount();
+        if is_counted && self.bytes == bytes && self.lane_counts == lanes {
+            Ok(())
+        } else {
+            Err("parked parcels are miscounted".into())
+        }
     }
 }
 
@@ -176,7 +214,8 @@ impl Shard {
         let lanes = parking.lanes.under(&prefix);
         let mut chosen: Vec<(LaneKey, Option<ParcelId>)> = match ask.remedy {
             Remedy::Retry => {
-                let waiting = lanes.filter(|(_, parked)| parked.setback.next_at.is_none_or(|at| at > now));
+                let waiting =
+                    lanes.filter(|(_, parked)| parked.failures > 0 || parked.setback.next_at.is_none_or(|at| at > now));
                 waiting.take(max + 1).map(|(lane, _)| (*lane, None)).collect()
             }
             Remedy::Skip(id) => {

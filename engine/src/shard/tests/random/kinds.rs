@@ -32,7 +32,7 @@ kinds! {
     NoSuchEntry NoSuchSink AlreadyExists SaleRejects NoLine NoWaitlist WrongQueueState BeaconMissing NotCalledYet TicketOver NotAdmitted TooManySeats
     BuyerLimit SeatsUnavailable LeavesOrphan NoSeatsFit AreaFull SeatsFit HoldHasOrder HoldTotalReached WrongOrderState
     PaymentIdReused MoreThanDue AtCapacity SinkLapsed QueueFull HoldIsOffer PaymentInProgress
-    SessionTotalReached AddressLimit DrawAnnounced ShowtimeCanceled InUse;
+    SessionTotalReached AddressLimit DrawAnnounced ShowtimeCanceled InUse NotLeased NoSuchDelivery;
     elsewhere: NoSuchOrganisation NoSuchVenue NoSuchEvent NoSuchUser NoSuchNode NoSuchGroup VersionMismatch NoGroups
     TooFewNodes NoSuchSignIn VenueTaken
 }
@@ -46,7 +46,8 @@ kinds! {
     OrderCompleted OrderCanceled OrderExpired PaymentSucceeded PaymentFailed RefundDue PaymentRefunded RefundFailed
     WaitlistJoined WaitlistOffered WaitlistAccepted WaitlistExpired WaitlistLeft LimitsChanged SinkLapsed HoldChanged
     EntrantsFixed QueueReturned QueueRecalled DeadlinesMoved AdmissionExtended QueueScheduled
-    CallsUndone AreaSized ShowtimeCanceled PricesChanged TransferOffered TransferAwaited;
+    CallsUndone AreaSized ShowtimeCanceled PricesChanged TransferOffered TransferAwaited StartChanged ReminderDue
+    BuyerInformed TicketsRequested ErrandAsked LanesMended;
     elsewhere: GroupsChanged OrganisationCreated VenueCreated EventCreated EventUpdated EventDeleted ShowtimeScheduled
     ShowtimeActivated TokenKeysInstalled OrganisationUpdated VenueUpdated UserCreated UserUpdated NodeChanged
     PlacementChanged ShowtimeArchived ShowtimeMoved

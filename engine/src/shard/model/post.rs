@@ -1,0 +1,210 @@
+//! Who is to be told what: circulars, reminders, contacts and single mails.
+
+use super::{Model, bounds, check_len, check_typed};
+use crate::*;
+use std::collections::BTreeMap;
+
+const DAY: u64 = 86_400_000;
+
+/// The post of one showtime.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct ModelPost {
+    /// The last word on its start.
+    pub(crate) start: Option<SetStart>,
+    is_to_remind: bool,
+    /// Each with the orders that no step has come to yet, the oldest first.
+    circulars: Vec<(News, Vec<OrderId>)>,
+    /// No step is taken before this.
+    step_at: Timestamp,
+    pub(crate) messages: Vec<HolderMessage>,
+    pub(crate) contacts: BTreeMap<UserId, Contact>,
+}
+
+impl ModelPost {
+    fn remind_at(&self) -> Option<Timestamp> {
+        self.start.as_ref().filter(|_| self.is_to_remind).map(|start| Timestamp(start.starts_at.0 - DAY))
+    }
+
+    fn contacts_end(&self) -> Option<Timestamp> {
+        self.start.as_ref().map(|start| Timestamp(start.starts_at.0.saturating_add(DAY)))
+    }
+
+    /// The times at which something is to be done.
+    pub(super) fn dues(&self) -> Vec<Timestamp> {
+        let mut dues = Vec::from_iter(self.remind_at());
+        if !self.circulars.is_empty() {
+            dues.push(self.step_at);
+        }
+        if !self.contacts.is_empty() {
+            dues.extend(self.contacts_end().map(|end| end.max(self.step_at)));
+        }
+        dues
+    }
+}
+
+fn check_language(language: LanguageCode) -> Result<(), Refusal> {
+    let [b'a'..=b'z', b'a'..=b'z'] = language.0 else { return Err(bounds("language", "it is not two small letters")) };
+    Ok(())
+}
+
+fn check_email(email: &str) -> Result<(), Refusal> {
+    check_len("email", email, 3, 254)?;
+    let is_plain = email.chars().all(|letter| !letter.is_control() && !letter.is_whitespace());
+    let parts = email.split('@').filter(|part| !part.is_empty()).count();
+    if is_plain && parts >= 2 { Ok(()) } else { Err(bounds("email", "it is no address")) }
+}
+
+fn check_contact(contact: &Contact) -> Result<(), Refusal> {
+    check_language(contact.language)?;
+    contact.email.iter().try_for_each(|email| check_email(email))?;
+    contact.phone.iter().try_for_each(|phone| check_len("phone", phone, 1, 20))?;
+    contact.push.iter().try_for_each(|push| check_len("push", push, 1, 500))?;
+    if contact.email.is_none() && contact.phone.is_none() && contact.push.is_none() {
+        return Err(bounds("contact", "it names no way"));
+    }
+    Ok(())
+}
+
+impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_post(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
+        match command {
+            ShardCommand::SetLanguage(ask) => {
+                check_language(ask.language)?;
+                self.order_index(ask.order)?;
+                self.languages.insert(ask.order, ask.language);
+            }
+            ShardCommand::PutContact(ask) => self.put_contact(ask)?,
+            ShardCommand::SetStart(ask) => self.set_start(ask)?,
+            ShardCommand::WriteToHolders(ask) => self.write_to_holders(ask)?,
+            ShardCommand::ResendTickets(ask) => match self.orders[self.order_index(ask.order)?] {
+                OrderView { state: OrderState::Completed, showtime, order, .. } => {
+                    self.tell_of(showtime, Event::TicketsRequested { order });
+                }
+                OrderView { state, .. } => return Err(Refusal::WrongOrderState { state }),
+            },
+            // The model keeps no notes of orders.
+            ShardCommand::NoteMailBounce(ask) => {
+                ask.address.iter().try_for_each(|address| check_len("address", address, 1, 254))?;
+                check_len("why", &ask.why, 0, 300)?;
+                self.order_index(ask.order)?;
+            }
+            ShardCommand::AskErrand(AskErrand { organisation, errand }) => {
+                if let Errand::TrialMail { kind, language, to } = errand {
+                    check_len("kind", kind, 1, 40)?;
+                    check_language(*language)?;
+                    check_email(to)?;
+                }
+                self.tell(None, Event::ErrandAsked { organisation: *organisation, errand: Box::new(errand.clone()) });
+                return Ok(Some(Outcome::Stored { version: self.last_sequence() }));
+            }
+            _ => return Ok(None),
+        }
+        Ok(Some(Outcome::Done))
+    }
+
+    fn put_contact(&mut self, ask: &PutContact) -> Result<(), Refusal> {
+        ask.contact.iter().try_for_each(check_contact)?;
+        if self.show(ask.showtime)?.tickets.iter().all(|ticket| ticket.user != ask.user) {
+            return Err(Refusal::NoSuchTicket);
+        }
+        let all = self.shows.values().flat_map(|show| &show.post.contacts).count();
+        let is_full = all == self.bounds.contacts_max;
+        let contacts = &mut self.show_mut(ask.showtime).post.contacts;
+        let had_one = contacts.remove(&ask.user).is_some();
+        if ask.contact.is_some() && is_full && !had_one {
+            return Err(Refusal::AtCapacity { what: "contacts".into() });
+        }
+        contacts.extend(ask.contact.clone().map(|contact| (ask.user, contact)));
+        Ok(())
+    }
+
+    fn set_start(&mut self, ask: &SetStart) -> Result<(), Refusal> {
+        let (id, now, known) = (ask.showtime, self.now, self.show(ask.showtime)?.post.start.clone());
+        if known.as_ref().is_some_and(|known| ask.version <= known.version) {
+            return Ok(());
+        }
+        let post = &mut self.show_mut(id).post;
+        post.start = Some(ask.clone());
+        if known.as_ref().is_some_and(|known| known.starts_at == ask.starts_at) {
+            return Ok(());
+        }
+        post.is_to_remind = now.0 + DAY < ask.starts_at.0;
+        post.circulars.retain(|(news, _)| *news != News::Reminder);
+        if let (Some(known), Ok(())) = (known, self.must_take_place(id)) {
+            self.begin_circular(id, News::Moved);
+            self.tell_of(id, Event::StartChanged { starts_at: ask.starts_at, before: known.starts_at });
+        }
+        Ok(())
+    }
+
+    fn write_to_holders(&mut self, ask: &WriteToHolders) -> Result<(), Refusal> {
+        check_typed(self.level, "subject", &ask.subject, 1, 150)?;
+        check_typed(self.level, "text", &ask.text, 1, 5_000)?;
+        self.must_take_place(ask.showtime)?;
+        let message = HolderMessage { at: self.now, subject: ask.subject.clone(), text: ask.text.clone() };
+        let messages = &mut self.show_mut(ask.showtime).post.messages;
+        let index = messages.len() as u32;
+        if index == 20 {
+            return Err(Refusal::AtCapacity { what: "messages to ticket holders".into() });
+        }
+        messages.push(message);
+        self.begin_circular(ask.showtime, News::Message(index));
+        Ok(())
+    }
+
+    fn begin_circular(&mut self, id: ShowtimeId, news: News) {
+        let orders = self.orders.iter().filter(|order| order.showtime == id).map(|order| order.order).collect();
+        let now = self.now;
+        let post = &mut self.show_mut(id).post;
+        post.circulars.retain(|(other, _)| *other != news);
+        post.circulars.push((news, orders));
+        post.circulars.retain(|(_, left)| !left.is_empty());
+        post.step_at = post.step_at.max(now);
+    }
+
+    /// One step: the reminder begins, the first circular goes on, and contacts that are over are removed.
+    pub(super) fn post_some(&mut self, id: ShowtimeId) {
+        let (now, takes_place) = (self.now, self.must_take_place(id).is_ok());
+        let post = &mut self.show_mut(id).post;
+        if post.remind_at().is_some_and(|at| at <= now) {
+            post.is_to_remind = false;
+            let starts_at = post.start.as_ref().unwrap().starts_at;
+            if takes_place && now < starts_at {
+                self.begin_circular(id, News::Reminder);
+                self.tell_of(id, Event::ReminderDue { starts_at });
+            }
+        }
+        let mut post = self.shows[&id].post.clone();
+        post.circulars.retain(|(news, _)| takes_place || matches!(news, News::Message(_)));
+        for _ in 0..self.bounds.informed_per_step {
+            let Some((news, Some(order))) = post.circulars.first_mut().map(|(news, left)| (*news, left.pop())) else {
+                break;
+            };
+            let state = self.orders[self.order_index(order).unwrap()].state;
+            if state == OrderState::Completed || (state, news) == (OrderState::PendingPayment, News::Moved) {
+                self.tell_of(id, Event::BuyerInformed { order, news });
+            }
+        }
+        post.circulars.retain(|(_, left)| !left.is_empty());
+        if post.contacts_end().is_some_and(|end| end <= now) {
+            post.contacts = post.contacts.into_iter().skip(self.bounds.ended_per_step).collect();
+        }
+        post.step_at = now + Millis(20);
+        self.show_mut(id).post = post;
+    }
+
+    pub(crate) fn addressee(&self, order: &OrderView) -> Addressee {
+        let language = self.languages.get(&order.order).copied().unwrap_or(LanguageCode(*b"en"));
+        Addressee { bought: self.bought(order), language, link: self.link_of(order.order) }
+    }
+
+    /// The tickets at these places whose buyers have left a contact, in order of place.
+    pub(crate) fn reachable(&self, id: ShowtimeId, from: u64, to: u64) -> Vec<TicketNumber> {
+        let mut views = self.ticket_views(id);
+        views.retain(|view| view.place.is_some_and(|place| from <= place && place <= to));
+        views.retain(|view| self.shows[&id].post.contacts.contains_key(&view.user));
+        views.sort_by_key(|view| view.place);
+        views.into_iter().map(|view| view.number).collect()
+    }
+}

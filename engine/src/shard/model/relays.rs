@@ -1,0 +1,302 @@
+//! Sinks that relays serve: their leases, their parked lanes, and the logs of their receivers.
+
+use super::{Model, bounds, check_len};
+use crate::*;
+
+/// A sink that was leased at least once.
+#[derive(Debug, Clone)]
+pub(crate) struct ModelLease {
+    pub(crate) owner: u128,
+    until: Timestamp,
+    /// If it lapses, its gap begins here.
+    reached: Timestamp,
+    gap: Option<Gap>,
+    /// Of two logs that are equally quiet, that of the sink with the lower number makes room.
+    number: usize,
+}
+
+/// A parked lane.
+#[derive(Debug, Clone)]
+pub(crate) struct ModelLane {
+    pub(crate) sink: String,
+    pub(crate) lane: Lane,
+    /// In order.
+    pub(crate) parcels: Vec<Parcel>,
+    failures: u32,
+    setback: Setback,
+}
+
+/// The log of a receiver.
+#[derive(Debug, Clone)]
+pub(crate) struct ModelLog {
+    pub(crate) sink: String,
+    pub(crate) receiver: u64,
+    /// The oldest first.
+    pub(crate) tries: Vec<Try>,
+}
+
+impl ModelLane {
+    fn is_among(&self, sink: &str, lanes: Lanes) -> bool {
+        self.sink == sink
+            && match lanes {
+                Lanes::All => true,
+                Lanes::Of(receiver) => self.lane.receiver == receiver,
+                Lanes::One(lane) => self.lane == lane,
+            }
+    }
+
+    fn make_due(&mut self, now: Timestamp) {
+        (self.failures, self.setback.next_at) = (0, Some(now));
+    }
+
+    /// The room that its parcels take.
+    fn size(&self) -> usize {
+        self.parcels.iter().map(|parcel| codec::encode(parcel).len().max(256)).sum()
+    }
+}
+
+fn check_lease(sink: &str, seconds: u32) -> Result<(), Refusal> {
+    check_len("sink", sink, 1, 100)?;
+    if seconds > 300 { Err(bounds("seconds", format!("{seconds} are more than 300"))) } else { Ok(()) }
+}
+
+fn check_count(field: &str, count: usize) -> Result<(), Refusal> {
+    if count > 1_000 { Err(bounds(field, format!("{count} are more than 1000"))) } else { Ok(()) }
+}
+
+impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_relays(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
+        let result = match command {
+            ShardCommand::LeaseSink(ask) => self.lease(ask),
+            ShardCommand::AcknowledgeLeased(ask) => self.acknowledge_leased(ask),
+            ShardCommand::ParkDeliveries(ask) => self.park_all(ask),
+            ShardCommand::MendLanes(ask) => self.mend(ask),
+            ShardCommand::Redeliver(ask) => self.redeliver(ask),
+            _ => return Ok(None),
+        };
+        self.lanes.retain(|parked| !parked.parcels.is_empty());
+        result.map(Some)
+    }
+
+    fn lease(&mut self, ask: &LeaseSink) -> Result<Outcome, Refusal> {
+        check_lease(&ask.sink, ask.seconds)?;
+        let number = (0..100).find(|number| self.leases.values().all(|other| other.number != *number));
+        let (until, reached) = (Timestamp(0), Timestamp(0));
+        let first = ModelLease { owner: ask.owner, until, reached, gap: None, number: number.unwrap_or(100) };
+        let mut lease = self.leases.get(&ask.sink).cloned().unwrap_or(first);
+        if lease.owner != ask.owner && self.now < lease.until {
+            return Ok(Outcome::Busy { until: lease.until });
+        }
+        let before = self.sinks.get(&ask.sink).cloned();
+        self.register_sink(&RegisterSink { sink: ask.sink.clone() })?;
+        if before.is_none() {
+            lease.reached = Timestamp(self.now.0.saturating_sub(3_600_000));
+            let old = self.records.iter().filter(|record| record.at < lease.reached).count() as u64;
+            self.sinks.get_mut(&ask.sink).unwrap().acknowledged = old.max(self.forgotten);
+        }
+        if let Some(lapsed) = before.filter(|sink| sink.is_lapsed) {
+            // A gap that is still open grows.
+            let (sequence, from) =
+                lease.gap.map_or((lapsed.acknowledged + 1, lease.reached), |it| (it.sequence, it.from));
+            lease.gap = Some(Gap { sequence, from, to: self.time_after(self.forgotten).unwrap_or(self.now) });
+        }
+        (lease.owner, lease.until) = (ask.owner, self.now + Millis(u64::from(ask.seconds) * 1_000));
+        let histories = if self.history == 0 { Vec::new() } else { vec![(1, self.history)] };
+        let acknowledged = self.sinks[&ask.sink].acknowledged;
+        let told = Lease { until: lease.until, acknowledged, gap: lease.gap, histories };
+        self.leases.insert(ask.sink.clone(), lease);
+        Ok(Outcome::Leased { lease: Box::new(told) })
+    }
+
+    /// When the event after this one happened.
+    fn time_after(&self, sequence: Sequence) -> Option<Timestamp> {
+        self.records.get(sequence as usize).map(|record| record.at)
+    }
+
+    fn must_own(&self, sink: &str, owner: u128) -> Result<(), Refusal> {
+        if self.leases.get(sink).ok_or(Refusal::NoSuchSink)?.owner == owner { Ok(()) } else { Err(Refusal::NotLeased) }
+    }
+
+    fn acknowledge_leased(&mut self, ask: &AcknowledgeLeased) -> Result<Outcome, Refusal> {
+        check_lease(&ask.sink, ask.seconds)?;
+        let idle = ask.progress.iter().filter(|progress| progress.delivered.is_empty()).count();
+        check_count("progress", idle + ask.progress.iter().flat_map(|progress| &progress.delivered).count())?;
+        check_count("tries", ask.tries.len())?;
+        for setback in ask.progress.iter().flat_map(|progress| &progress.setback) {
+            check_len("why", &setback.why, 0, 300)?;
+        }
+        for tried in &ask.tries {
+            check_len("said", &tried.said, 0, 300)?;
+        }
+        self.check_sequence(ask.sequence)?;
+        self.must_own(&ask.sink, ask.owner)?;
+        self.acknowledge(&AcknowledgeEvents { sink: ask.sink.clone(), sequence: ask.sequence })?;
+        let (now, next) = (self.now, self.time_after(self.sinks[&ask.sink].acknowledged));
+        let lease = self.leases.get_mut(&ask.sink).unwrap();
+        (lease.until, lease.reached) = (now + Millis(u64::from(ask.seconds) * 1_000), next.unwrap_or(now));
+        if ask.closes_gap {
+            lease.gap = None;
+        }
+        for progress in &ask.progress {
+            for parked in self.lanes.iter_mut().filter(|it| it.is_among(&ask.sink, Lanes::One(progress.lane))) {
+                parked.parcels.retain(|parcel| !progress.delivered.contains(&parcel.id()));
+                if !progress.delivered.is_empty() {
+                    parked.make_due(now);
+                }
+                if let Some(setback) = &progress.setback {
+                    (parked.failures, parked.setback) = (parked.failures + 1, setback.clone());
+                }
+            }
+        }
+        let receivers: std::collections::BTreeSet<u64> = ask.tries.iter().map(|tried| tried.receiver).collect();
+        for receiver in receivers {
+            let mut tries = self.tries_of(&ask.sink, receiver);
+            tries.extend(ask.tries.iter().filter(|tried| tried.receiver == receiver).cloned());
+            self.keep_log(ModelLog { sink: ask.sink.clone(), receiver, tries });
+        }
+        Ok(Outcome::Done)
+    }
+
+    fn keep_log(&mut self, mut log: ModelLog) {
+        let len = |tries: &[Try]| tries.iter().map(|tried| codec::encode(tried).len()).sum::<usize>();
+        while log.tries.len() > self.bounds.tries_max || log.tries.len() > 1 && len(&log.tries) > 65_536 {
+            log.tries.remove(0);
+        }
+        self.logs.retain(|other| (&other.sink, other.receiver) != (&log.sink, log.receiver));
+        self.logs.sort_by_key(|log| (log.tries.last().unwrap().at, self.leases[&log.sink].number, log.receiver));
+        if self.logs.len() == self.bounds.logs_max {
+            self.logs.remove(0);
+        }
+        self.logs.push(log);
+    }
+
+    fn park_all(&mut self, ask: &ParkDeliveries) -> Result<Outcome, Refusal> {
+        check_count("parcels", ask.lanes.iter().flat_map(|lane| &lane.parcels).count())?;
+        for lane in &ask.lanes {
+            check_len("why", &lane.setback.why, 0, 300)?;
+            if lane.parcels.is_empty() || lane.lane.showtime == Some(ShowtimeId(0)) {
+                return Err(bounds("lanes", "one has no parcels, or an impossible showtime"));
+            }
+        }
+        self.must_own(&ask.sink, ask.owner)?;
+        Ok(Outcome::Parked { parked: ask.lanes.iter().map(|lane| self.park(&ask.sink, lane)).collect() })
+    }
+
+    /// Parks everything, and undoes that if the receiver has more than half of the bytes or lanes that the others leave.
+    fn park(&mut self, sink: &str, ask: &ParkDelivery) -> bool {
+        let before = self.lanes.clone();
+        let is_it = |parked: &ModelLane| parked.is_among(sink, Lanes::One(ask.lane));
+        if !self.lanes.iter().any(is_it) {
+            let (sink, setback) = (sink.to_owned(), ask.setback.clone());
+            self.lanes.push(ModelLane { sink, lane: ask.lane, parcels: Vec::new(), failures: 0, setback });
+            self.lanes.sort_by_key(|parked| parked.lane);
+        }
+        let parked = self.lanes.iter_mut().find(|parked| is_it(parked)).unwrap();
+        for parcel in &ask.parcels {
+            if parked.parcels.iter().all(|other| other.id() != parcel.id()) {
+                parked.parcels.push(parcel.clone());
+            }
+        }
+        parked.parcels.sort_by_key(Parcel::id);
+        let takes_too_much = |size: fn(&ModelLane) -> usize, max: usize| {
+            let own = self.lanes.iter().filter(|parked| parked.is_among(sink, Lanes::Of(ask.lane.receiver)));
+            let (own, all) = (own.map(size).sum::<usize>(), self.lanes.iter().map(size).sum::<usize>());
+            all > before.iter().map(size).sum() && own > (max - (all - own)) / 2
+        };
+        if takes_too_much(ModelLane::size, self.bounds.parked_len_max) || takes_too_much(|_| 1, self.bounds.lanes_max) {
+            self.lanes = before;
+            return false;
+        }
+        true
+    }
+
+    fn mend(&mut self, ask: &MendLanes) -> Result<Outcome, Refusal> {
+        self.leases.get(&ask.sink).ok_or(Refusal::NoSuchSink)?;
+        let (now, max, mut found) = (self.now, self.bounds.mended_per_step as u64, 0);
+        let mut is_in_time = || {
+            found += 1;
+            found <= max
+        };
+        for parked in self.lanes.iter_mut().filter(|parked| parked.is_among(&ask.sink, ask.lanes)) {
+            let is_fresh = parked.failures == 0 && parked.setback.next_at.is_some_and(|at| at <= now);
+            match ask.remedy {
+                Remedy::Retry if !is_fresh && is_in_time() => parked.make_due(now),
+                Remedy::Skip(id) if parked.parcels.iter().any(|parcel| parcel.id() == id) && is_in_time() => {
+                    parked.parcels.retain(|parcel| parcel.id() != id);
+                    parked.make_due(now);
+                }
+                Remedy::Drop => parked.parcels.retain(|_| !is_in_time()),
+                Remedy::Retry | Remedy::Skip(_) => {}
+            }
+        }
+        if found > 0 {
+            self.tell(None, Event::LanesMended { sink: ask.sink.clone() });
+        }
+        Ok(Outcome::Mended { count: found.min(max), has_more: found > max })
+    }
+
+    fn redeliver(&mut self, ask: &Redeliver) -> Result<Outcome, Refusal> {
+        self.leases.get(&ask.sink).ok_or(Refusal::NoSuchSink)?;
+        let tried = self.tries_of(&ask.sink, ask.receiver).into_iter().rfind(|tried| tried.parcel.id() == ask.parcel);
+        let parcel = tried.ok_or(Refusal::NoSuchDelivery)?.parcel;
+        let lane = Lane { receiver: ask.receiver, showtime: parcel.record.showtime, key: 0 };
+        let setback = Setback { next_at: None, why: String::new() };
+        if !self.park(&ask.sink, &ParkDelivery { lane, parcels: vec![parcel], setback }) {
+            return Err(Refusal::AtCapacity { what: "parked deliveries".into() });
+        }
+        self.lanes.iter_mut().find(|parked| parked.is_among(&ask.sink, Lanes::One(lane))).unwrap().make_due(self.now);
+        self.tell(None, Event::LanesMended { sink: ask.sink.clone() });
+        Ok(Outcome::Done)
+    }
+
+    pub(crate) fn tries_of(&self, sink: &str, receiver: u64) -> Vec<Try> {
+        let log = self.logs.iter().filter(|log| log.sink == sink && log.receiver == receiver);
+        log.flat_map(|log| log.tries.clone()).collect()
+    }
+
+    pub(crate) fn sinks_view(&self, only: Option<&str>) -> SinksView {
+        let view = |(name, lease): (&String, &ModelLease)| {
+            let (sink, lanes) = (&self.sinks[name], || self.lanes.iter().filter(|parked| parked.sink == *name));
+            let given_up = lanes().filter(|parked| parked.setback.next_at.is_none());
+            SinkView {
+                sink: name.clone(),
+                acknowledged: sink.acknowledged,
+                waits_since: match lease.gap {
+                    Some(gap) => Some(gap.from),
+                    None if sink.is_lapsed => Some(lease.reached),
+                    None => self.time_after(sink.acknowledged),
+                },
+                leased_until: lease.until,
+                parked: lanes().flat_map(|parked| &parked.parcels).count() as u64,
+                given_up: given_up.flat_map(|parked| &parked.parcels).count() as u64,
+                next_at: lanes().filter_map(|parked| parked.setback.next_at).min(),
+            }
+        };
+        let wanted = self.leases.iter().filter(|(name, _)| only.is_none_or(|only| only == *name));
+        SinksView { sequence: self.last_sequence(), sinks: wanted.map(view).collect() }
+    }
+
+    pub(crate) fn lane_views(&self, filter: &LaneFilter) -> Vec<LaneView> {
+        let is_wanted = |it: &&ModelLane| it.is_among(&filter.sink, filter.lanes) && Some(it.lane) > filter.after;
+        let view = |parked: &ModelLane| LaneView {
+            lane: parked.lane,
+            len: parked.parcels.len() as u64,
+            first: parked.parcels[0].id(),
+            kind: parked.parcels[0].record.event.kind().into(),
+            since: parked.parcels[0].record.at,
+            failures: parked.failures,
+            setback: parked.setback.clone(),
+        };
+        self.lanes.iter().filter(is_wanted).take(filter.limit.min(500) as usize).map(view).collect()
+    }
+
+    /// The front of a lane. Parcels are never so large here that an answer leaves some out.
+    pub(crate) fn parked_view(&self, sink: &str, lane: Lane, limit: u32) -> ParkedView {
+        let parked = self.lanes.iter().find(|parked| parked.is_among(sink, Lanes::One(lane)));
+        parked.map_or_else(ParkedView::default, |parked| ParkedView {
+            parcels: parked.parcels.iter().take(limit.min(500) as usize).cloned().collect(),
+            failures: parked.failures,
+        })
+    }
+}
