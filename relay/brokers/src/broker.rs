@@ -3,6 +3,7 @@
 use crate::message::{Message, Unpublished};
 use crate::pool::{Pool, Publish};
 use crate::settings::BrokerSettings;
+use tokio_rustls::rustls::crypto::aws_lc_rs;
 
 /// Publishes to one broker. It connects when it has something to publish, and again after any trouble.
 pub struct Broker(Box<dyn Publish>);
@@ -26,7 +27,11 @@ pub enum BrokerError {
 
 impl Broker {
     /// Checks the settings and reads their `ca_file`. Connects to nothing.
+    ///
+    /// Makes aws-lc the default provider of rustls in this process, unless there is one already.
     pub fn new(settings: &BrokerSettings) -> Result<Self, BrokerError> {
+        // `async-nats` needs a default when a server demands TLS of a `nats://` address. With `ring` built in there is none.
+        let _ = aws_lc_rs::default_provider().install_default();
         match settings {
             #[cfg(feature = "nats")]
             BrokerSettings::Nats(settings) => Ok(Self(Pool::boxed(crate::nats::Nats::new(settings)?))),

@@ -1,7 +1,7 @@
 //! What each kind of broker must be able to do. Deadlines and reuse of connections are the pool's work.
 
 use crate::message::Message;
-use std::io;
+use crate::pool::PATIENCE;
 
 /// Speaks one broker's protocol.
 pub(crate) trait Client: Send + Sync + 'static {
@@ -25,7 +25,7 @@ pub(crate) trait Client: Send + Sync + 'static {
 pub(crate) enum Failure {
     /// The link is of no more use.
     Broken(String),
-    /// The broker says no for now. The link is still good.
+    /// The broker says no for now. The link may be tried again.
     Refused(String),
     /// The first message can never go.
     Final(String),
@@ -35,13 +35,12 @@ impl Failure {
     pub(crate) fn rubbish() -> Self {
         Self::Broken("the answer makes no sense: check the port, and whether it needs TLS".to_owned())
     }
-}
 
-impl From<io::Error> for Failure {
-    fn from(error: io::Error) -> Self {
-        match error.kind() {
-            io::ErrorKind::UnexpectedEof => Self::Broken("the broker closed the connection".to_owned()),
-            _ => Self::Broken(format!("the connection broke: {error}")),
-        }
+    pub(crate) fn closed() -> Self {
+        Self::Broken("the broker closed the connection".to_owned())
+    }
+
+    pub(crate) fn late() -> Self {
+        Self::Broken(format!("the broker did not confirm within {} seconds", PATIENCE.as_secs()))
     }
 }

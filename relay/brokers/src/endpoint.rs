@@ -1,14 +1,10 @@
-//! Where a server is, whom to trust, and a connection to it.
+//! Where a server is, and whom to trust.
 
 use crate::broker::BrokerError;
-use crate::client::Failure;
 use std::fmt;
 use std::net::Ipv6Addr;
 use std::path::Path;
 use std::sync::Arc;
-use tokio::io::{AsyncRead, AsyncWrite, BufReader};
-use tokio::net::TcpStream;
-use tokio_rustls::TlsConnector;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName};
 use tokio_rustls::rustls::{ClientConfig, RootCertStore, crypto};
@@ -22,12 +18,6 @@ pub(crate) struct Endpoint {
 
 /// `None` is a connection without TLS.
 pub(crate) type Tls = Option<Arc<ClientConfig>>;
-
-/// A connection, with or without TLS.
-pub(crate) type Stream = BufReader<Box<dyn Socket>>;
-
-pub(crate) trait Socket: AsyncRead + AsyncWrite + Send + Unpin {}
-impl<T: AsyncRead + AsyncWrite + Send + Unpin> Socket for T {}
 
 impl Endpoint {
     /// Reads `host`, `host:port` or `[::1]:port`.
@@ -56,18 +46,6 @@ impl Endpoint {
             (_, Some(endpoint)) => Ok((endpoint, true)),
             _ => Err(BrokerError::bad("url", format!("must be {}://host:port or {}://host:port", plain.0, secure.0))),
         }
-    }
-
-    pub(crate) async fn connect(&self, tls: &Tls) -> Result<Stream, Failure> {
-        let connecting = async {
-            let plain = TcpStream::connect((self.host.as_str(), self.port)).await?;
-            plain.set_nodelay(true)?;
-            let Some(tls) = tls else { return Ok(Box::new(plain) as Box<dyn Socket>) };
-            let name = ServerName::try_from(self.host.clone()).map_err(std::io::Error::other)?;
-            std::io::Result::Ok(Box::new(TlsConnector::from(tls.clone()).connect(name, plain).await?))
-        };
-        let unreachable = |error| Failure::Broken(format!("cannot connect to {self}: {error}"));
-        connecting.await.map(BufReader::new).map_err(unreachable)
     }
 }
 

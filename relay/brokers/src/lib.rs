@@ -14,12 +14,12 @@
 //!
 //! No stream, topic or exchange is created: how long events are kept, and on how many machines, is the operator's choice.
 //!
-//! NATS is spoken by its own client. The few requests that publishing to the other two needs are written out here, since
-//! `rskafka` has no TLS without `ring`, and `amqprs` can panic when a future is dropped. Tests read back with those two.
+//! The protocols are spoken by `async-nats`, `rskafka` and `amqprs`. `rskafka` brings `ring`, so with the feature `kafka`
+//! rustls has two providers of cryptography and chooses none by itself. Every TLS configuration here names aws-lc.
 //!
 //! `settings`: what an operator writes. `message`: what goes in and comes back. `broker`: the door. `pool`: connections
 //! and the deadline. `client`: what each kind must do. `nats`, `kafka`, `rabbitmq`: the kinds. `endpoint`: addresses and
-//! TLS. `wire`: reads numbers and texts.
+//! TLS.
 
 // Each kind uses only a part of what they share.
 #![cfg_attr(not(all(feature = "nats", feature = "kafka", feature = "rabbitmq")), allow(dead_code, unused_imports))]
@@ -36,7 +36,6 @@ mod pool;
 #[cfg(feature = "rabbitmq")]
 mod rabbitmq;
 mod settings;
-mod wire;
 
 pub use broker::{Broker, BrokerError};
 pub use message::{BODY_LEN_MAX, Message, Unpublished};

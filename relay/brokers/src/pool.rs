@@ -36,9 +36,8 @@ impl<C: Client> Publish for Pool<C> {
     fn publish<'a>(&'a self, messages: &'a [Message]) -> BoxFuture<'a, Result<(), Unpublished>> {
         Box::pin(async move {
             let mut published = 0;
-            let late = || Failure::Broken(format!("the broker did not confirm within {} seconds", PATIENCE.as_secs()));
             let sent = timeout(PATIENCE, self.send_all(messages, &mut published)).await;
-            sent.unwrap_or_else(|_| Err(late())).map_err(|failure| {
+            sent.unwrap_or_else(|_| Err(Failure::late())).map_err(|failure| {
                 let is_final = matches!(failure, Failure::Final(_));
                 let (Failure::Broken(why) | Failure::Refused(why) | Failure::Final(why)) = failure;
                 let why = why.chars().filter(|letter| !letter.is_control()).take(WHY_LEN_MAX).collect();

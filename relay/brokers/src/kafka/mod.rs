@@ -1,28 +1,34 @@
-//! Kafka: one batch at a time, to the leader of the key's partition.
+//! Kafka, through `rskafka`: one batch at a time, to the leader of the key's partition.
 //!
-//! `connection`: requests and their answers. `login` and `scram`: SASL. `metadata`: who leads a partition. `partition`:
-//! which one a key has. `produce`: stores a batch. `refusal`: error codes in words.
+//! `partition`: which one a key has. `failure`: the library's errors in words.
 //!
-//! Each request has one fixed version, which every Kafka from 1.0 to 4 knows.
+//! When Kafka throttles us for a quota, `rskafka` waits and sends the batch again, although it is stored. So a quota that
+//! is too small causes repeats. The pool's deadline ends them.
 
-mod connection;
-mod login;
-mod metadata;
+mod failure;
 mod partition;
-mod produce;
-mod refusal;
-mod scram;
 
 use crate::broker::BrokerError;
 use crate::client::{Client, Failure};
 use crate::endpoint::{Endpoint, Tls, tls};
-use crate::message::Message;
-use crate::settings::{KafkaSettings, Sasl};
-use connection::Connection;
+use crate::message::{CONTENT_TYPE, Message};
+use crate::settings::{KafkaSettings, Mechanism, Sasl};
+use failure::{failure, refusal};
 use futures::future::select_ok;
+use partition::partition_of;
+use rskafka::BackoffConfig;
+use rskafka::chrono::DateTime;
+use rskafka::client::error::ProtocolError;
+use rskafka::client::partition::{Compression, PartitionClient, UnknownTopicHandling};
+use rskafka::client::{Client as Cluster, ClientBuilder, Credentials, SaslConfig};
+use rskafka::record::Record;
 use std::collections::BTreeMap;
+use std::num::NonZeroU32;
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 const SERVERS_MAX: usize = 16;
+/// The most partitions that a link keeps a connection for.
+const LEADERS_MAX: usize = 16;
 /// Kafka's own limit.
 const TOPIC_LEN_MAX: usize = 249;
 /// The most bytes of bodies in a batch of several messages: half of what a topic takes unless told otherwise.
@@ -36,9 +42,9 @@ pub(crate) struct Kafka {
 }
 
 pub(crate) struct Link {
-    /// Any server, to ask who leads.
-    guide: Connection,
-    leaders: BTreeMap<Endpoint, Connection>,
+    cluster: Cluster,
+    /// By partition.
+    leaders: BTreeMap<i32, PartitionClient>,
 }
 
 impl Kafka {
@@ -48,6 +54,10 @@ impl Kafka {
         let Some(servers) = servers.filter(|servers| (1..=SERVERS_MAX).contains(&servers.len())) else {
             return Err(BrokerError::bad("servers", format!("must list 1 to {SERVERS_MAX} servers as host:port")));
         };
+        // `rskafka` takes all before the first colon for the name in the certificate.
+        if settings.tls && servers.iter().any(|server| server.host.contains(':')) {
+            return Err(BrokerError::bad("servers", "cannot hold an IPv6 address with `tls`: use the server's name"));
+        }
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b".-_".contains(&byte);
         if !(1..=TOPIC_LEN_MAX).contains(&topic.len()) || !topic.bytes().all(is_allowed) {
             return Err(BrokerError::bad("topic", format!("must be 1 to {TOPIC_LEN_MAX} letters, digits, . - and _")));
@@ -55,12 +65,27 @@ impl Kafka {
         Ok(Self { servers, topic, sasl, tls: tls(settings.tls, settings.ca_file.as_deref())? })
     }
 
-    async fn open(&self, server: &Endpoint) -> Result<Connection, Failure> {
-        let mut connection = Connection::new(server.connect(&self.tls).await?);
-        if let Some(sasl) = &self.sasl {
-            login::log_in(&mut connection, sasl).await?;
+    async fn open(&self, server: &Endpoint) -> Result<Cluster, Failure> {
+        // The pool and its caller try again. Left alone, the library would try for ever, and the reason would be lost.
+        let one_try = BackoffConfig { deadline: Some(Duration::ZERO), ..BackoffConfig::default() };
+        let mut builder = ClientBuilder::new(vec![server.to_string()]).client_id("vestibule").backoff_config(one_try);
+        if let Some(tls) = &self.tls {
+            builder = builder.tls_config(tls.clone());
         }
-        Ok(connection)
+        if let Some(sasl) = &self.sasl {
+            builder = builder.sasl_config(login(sasl));
+        }
+        builder.build().await.map_err(|error| failure(&error, &self.topic))
+    }
+
+    /// Asked for each batch. If links remembered it, they would disagree on a key's partition once partitions are added.
+    async fn partition(&self, cluster: &Cluster, key: &str) -> Result<i32, Failure> {
+        // This lists all topics. The library's question for a single one would let the server create it.
+        let topics = cluster.list_topics().await.map_err(|error| failure(&error, &self.topic))?;
+        let topic = topics.iter().find(|topic| topic.name == self.topic);
+        let count = topic.and_then(|topic| NonZeroU32::new(topic.partitions.len().try_into().ok()?));
+        let count = count.ok_or_else(|| refusal(ProtocolError::UnknownTopicOrPartition, &self.topic))?;
+        Ok(partition_of(key.as_bytes(), count).cast_signed())
     }
 }
 
@@ -69,16 +94,19 @@ impl Client for Kafka {
 
     async fn connect(&self) -> Result<Link, Failure> {
         // All at once, so that a silent server does not use up the time of the others.
-        let (guide, _) = select_ok(self.servers.iter().map(|server| Box::pin(self.open(server)))).await?;
-        Ok(Link { guide, leaders: BTreeMap::new() })
+        let (cluster, _) = select_ok(self.servers.iter().map(|server| Box::pin(self.open(server)))).await?;
+        Ok(Link { cluster, leaders: BTreeMap::new() })
     }
 
     async fn send(&self, link: &mut Link, first: &Message, rest: &[Message]) -> Result<usize, Failure> {
-        // Asked each time. If links remembered it, they would disagree on a key's partition once partitions are added.
-        let route = metadata::route(&mut link.guide, &self.topic, &first.key).await?;
-        let mut leader = match link.leaders.remove(&route.leader) {
+        let in_words = |error| failure(&error, &self.topic);
+        let partition = self.partition(&link.cluster, &first.key).await?;
+        let leader = match link.leaders.remove(&partition) {
             Some(leader) => leader,
-            None => self.open(&route.leader).await?,
+            None => {
+                let opening = link.cluster.partition_client(self.topic.clone(), partition, UnknownTopicHandling::Error);
+                opening.await.map_err(in_words)?
+            }
         };
 
         let mut len = first.body.len();
@@ -88,16 +116,37 @@ impl Client for Kafka {
         });
         let mut batch: Vec<_> = std::iter::once(first).chain(fitting).collect();
         let sent = loop {
-            match produce::produce(&mut leader, &self.topic, route.partition, &batch).await {
+            match leader.produce(records(&batch), Compression::NoCompression).await.map_err(in_words) {
                 // The topic's limit is on the batch. Only a message that is refused alone can never go.
                 Err(Failure::Final(_)) if batch.len() > 1 => batch.truncate(batch.len() / 2),
                 sent => break sent,
             }
         };
-        if link.leaders.len() >= SERVERS_MAX {
+        if link.leaders.len() >= LEADERS_MAX {
             link.leaders.pop_first();
         }
-        link.leaders.insert(route.leader, leader);
-        sent.map(|()| batch.len())
+        link.leaders.insert(partition, leader);
+        sent.map(|_offsets| batch.len())
     }
+}
+
+fn login(sasl: &Sasl) -> SaslConfig {
+    let credentials = Credentials::new(sasl.user.clone(), sasl.password.0.clone());
+    match sasl.mechanism {
+        Mechanism::Plain => SaslConfig::Plain(credentials),
+        Mechanism::ScramSha256 => SaslConfig::ScramSha256(credentials),
+        Mechanism::ScramSha512 => SaslConfig::ScramSha512(credentials),
+    }
+}
+
+fn records(messages: &[&Message]) -> Vec<Record> {
+    let now_ms = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_millis() as i64;
+    let timestamp = DateTime::from_timestamp_millis(now_ms).unwrap_or_default();
+    let record = |message: &&Message| Record {
+        key: Some(message.key.clone().into()),
+        value: Some(message.body.clone()),
+        headers: BTreeMap::from([("content-type".to_owned(), CONTENT_TYPE.into())]),
+        timestamp,
+    };
+    messages.iter().map(record).collect()
 }

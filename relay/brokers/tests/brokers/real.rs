@@ -2,9 +2,11 @@
 
 use crate::story::{broker, is_refused, messages, play};
 use std::sync::Arc;
+use std::time::Duration;
 use tokio::net::{TcpListener, TcpStream};
 use tokio_rustls::TlsAcceptor;
 use tokio_rustls::rustls::ServerConfig;
+use tokio_rustls::rustls::crypto::aws_lc_rs;
 use tokio_rustls::rustls::pki_types::PrivateKeyDer;
 use vestibule_brokers::PATIENCE;
 use vestibule_servers::{BrokerServer, Kafka, Nats, Rabbit};
@@ -38,6 +40,20 @@ async fn kafka() {
     // A server that is down is passed over.
     let servers = format!("['127.0.0.1:{}', ", vestibule_servers::free_port());
     broker(&table.replace('[', &servers)).publish(&messages("21", 1..2)).await.unwrap();
+    is_refused(&server.settings_toml(vestibule_servers::free_port()), "cannot connect to 127.0.0.1:").await;
+
+    let login = |mechanism, password| {
+        format!("{table}sasl = {{ mechanism = '{mechanism}', user = 'vestibule', password = '{password}' }}")
+    };
+    broker(&login("plain", "sesame")).publish(&messages("21", 2..3)).await.unwrap();
+    is_refused(&login("plain", "sesame2"), "Kafka refuses the user or the password").await;
+    is_refused(&login("scram-sha-512", "sesame"), "Kafka offers no login with this mechanism").await;
+
+    // The leader's own address is without TLS, so only the question for the topics can be answered.
+    let (port, ca_file) = tls_before(server.port()).await;
+    let secure = format!("{}tls = true\n", server.settings_toml(port).replace("\"vestibule\"", "'other'"));
+    is_refused(&secure, "certificate").await;
+    is_refused(&format!("{secure}ca_file = {:?}", ca_file.path()), "the topic other does not exist").await;
 }
 
 #[tokio::test]
@@ -49,23 +65,35 @@ async fn rabbitmq() {
     let with_exchange = |name| table.replace("exchange = \"vestibule\"", &format!("exchange = '{name}'"));
     is_refused(&with_exchange("other"), "no exchange 'other'").await;
     is_refused(&with_exchange("amq.topic"), "no queue is bound to the exchange amq.topic for orders.completed").await;
-    is_refused(&table.replace("sesame", "sesame2"), "ACCESS_REFUSED").await;
+    is_refused(&table.replace("sesame", "sesame2"), "check the user and the password").await;
     is_refused(&format!("{table}virtual_host = 'other'"), "vhost other not found").await;
+
+    // Calls are dropped at every stage of connecting and publishing.
+    let (hasty, some) = (broker(&table), messages("hasty", 0..2));
+    for wait_ms in 0..20 {
+        let _ = tokio::time::timeout(Duration::from_millis(wait_ms), hasty.publish(&some)).await;
+    }
+    hasty.publish(&some).await.unwrap();
 
     let (port, ca_file) = tls_before(server.port()).await;
     let secure = server.settings_toml(port).replace("amqp://", "amqps://");
     is_refused(&secure, "certificate").await;
     broker(&format!("{secure}ca_file = {:?}", ca_file.path())).publish(&messages("21", 1..2)).await.unwrap();
-    assert_eq!(server.messages().await.last().unwrap(), b"21/1");
+    assert!(server.messages().await.contains(&b"21/1".to_vec()));
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_silent_broker_is_given_up() {
     let silent = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let started_at = tokio::time::Instant::now();
-    let table = format!("kind = 'kafka'\nservers = ['{}']\ntopic = 't'", silent.local_addr().unwrap());
-    is_refused(&table, "did not confirm within 10 seconds").await;
-    assert_eq!(started_at.elapsed().as_secs(), PATIENCE.as_secs());
+    let address = silent.local_addr().unwrap();
+    for table in [
+        format!("kind = 'kafka'\nservers = ['{address}']\ntopic = 't'"),
+        format!("kind = 'rabbitmq'\nurl = 'amqp://{address}'\nexchange = 'x'\nuser = 'u'\npassword = 'sesame'"),
+    ] {
+        let started_at = tokio::time::Instant::now();
+        is_refused(&table, "did not confirm within 10 seconds").await;
+        assert_eq!(started_at.elapsed().as_secs(), PATIENCE.as_secs());
+    }
 }
 
 /// Speaks TLS for a server. Gives its own port, and the certificate to trust.
@@ -74,7 +102,9 @@ async fn tls_before(server_port: u16) -> (u16, tempfile::NamedTempFile) {
     let ca_file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&ca_file, identity.cert.pem()).unwrap();
     let key = PrivateKeyDer::Pkcs8(identity.signing_key.serialize_der().into());
-    let config = ServerConfig::builder().with_no_client_auth().with_single_cert(vec![identity.cert.der().clone()], key);
+    let config = ServerConfig::builder_with_provider(aws_lc_rs::default_provider().into());
+    let config = config.with_safe_default_protocol_versions().unwrap();
+    let config = config.with_no_client_auth().with_single_cert(vec![identity.cert.der().clone()], key);
     let acceptor = TlsAcceptor::from(Arc::new(config.unwrap()));
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let port = listener.local_addr().unwrap().port();

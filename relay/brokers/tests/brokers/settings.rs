@@ -39,6 +39,7 @@ fn a_mistake_is_named_and_no_secret_is() {
         (NATS.replace("nats:", "http:"), "`url` must be nats://host:port or tls://host:port"),
         (KAFKA.replace("9092", "port"), "`servers` must list"),
         (KAFKA.replace("'localhost:9092', '[::1]'", ""), "`servers` must list"),
+        (format!("{KAFKA}tls = true"), "`servers` cannot hold an IPv6 address"),
         (KAFKA.replace("events", "all events"), "`topic` must be"),
         (format!("{KAFKA}sasl = {{ mechanism = 'gssapi', user = 'u', password = '4711' }}"), "scram-sha-512"),
         (format!("{RABBITMQ}ca_file = 'missing.pem'"), "`ca_file` cannot be read"),

@@ -1,4 +1,6 @@
 //! Stands before Tansu, which has no limits of its own, and refuses batches as Kafka would.
+//!
+//! It also answers a PLAIN login, for the user `vestibule` with the password `sesame`. Nobody has to log in.
 
 use super::MESSAGE_LEN_MAX;
 use std::io;
@@ -9,12 +11,15 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::task::{JoinHandle, JoinSet};
 
-/// The key and version with which a request to store a batch begins.
-const PRODUCE_V3: [u8; 4] = [0, 0, 0, 3];
+/// The key and version, the newest that `rskafka` knows, with which a request to store a batch begins.
+const PRODUCE_V7: [u8; 4] = [0, 0, 0, 7];
+const SASL_HANDSHAKE_V1: [u8; 4] = [0, 17, 0, 1];
+const SASL_AUTHENTICATE_V2: [u8; 4] = [0, 36, 0, 2];
 /// The key with which a question for the servers' addresses begins.
 const METADATA: [u8; 2] = [0, 3];
 const MESSAGE_TOO_LARGE: u16 = 10;
 const STORAGE_ERROR: u16 = 56;
+const AUTHENTICATION_FAILED: u16 = 58;
 
 pub(super) struct Limits {
     port: u16,
@@ -63,10 +68,15 @@ async fn serve(
     let mut server = TcpStream::connect((Ipv4Addr::LOCALHOST, server_port)).await?;
     loop {
         let request = read(&mut client).await?;
-        let mut answer = if request.starts_with(&PRODUCE_V3) && request.len() > MESSAGE_LEN_MAX {
+        let mut answer = if request.starts_with(&PRODUCE_V7) && request.len() > MESSAGE_LEN_MAX {
             refusal(&request, MESSAGE_TOO_LARGE)
-        } else if request.starts_with(&PRODUCE_V3) && is_full.load(Ordering::SeqCst) {
+        } else if request.starts_with(&PRODUCE_V7) && is_full.load(Ordering::SeqCst) {
             refusal(&request, STORAGE_ERROR)
+        } else if request.starts_with(&SASL_HANDSHAKE_V1) {
+            // No error, and a list of one mechanism.
+            [&request[4..8], b"\0\0\0\0\0\x01\0\x05PLAIN"].concat()
+        } else if request.starts_with(&SASL_AUTHENTICATE_V2) {
+            verdict(&request)
         } else {
             write(&mut server, &request).await?;
             read(&mut server).await?
@@ -87,8 +97,15 @@ fn refusal(request: &[u8], code: u16) -> Vec<u8> {
     // The client's name is followed by the transaction (2 bytes), the acks (2) and the timeout (4).
     let topics = after_text(8) + 8;
     let place = &request[topics..after_text(topics + 4) + 8];
-    let (no_offset_and_time, no_throttle) = ([0xff; 16], [0; 4]);
-    [&request[4..8], place, &code.to_be_bytes(), &no_offset_and_time, &no_throttle].concat()
+    let (no_offsets_and_time, no_throttle) = ([0xff; 24], [0; 4]);
+    [&request[4..8], place, &code.to_be_bytes(), &no_offsets_and_time, &no_throttle].concat()
+}
+
+/// The answer to a PLAIN login.
+fn verdict(request: &[u8]) -> Vec<u8> {
+    let code = if request.ends_with(b"\0vestibule\0sesame\0") { 0 } else { AUTHENTICATION_FAILED };
+    let (no_tags, no_words_and_bytes, no_lifetime) = ([0], [0, 1], [0; 8]);
+    [&request[4..8], &no_tags, &code.to_be_bytes(), &no_words_and_bytes, &no_lifetime, &no_tags].concat()
 }
 
 async fn read(stream: &mut TcpStream) -> io::Result<Vec<u8>> {

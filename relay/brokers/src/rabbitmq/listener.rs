@@ -1,0 +1,81 @@
+//! Turns the callbacks of `amqprs` into a queue of news, in the order in which the broker spoke.
+
+use amqprs::callbacks::{ChannelCallback, ConnectionCallback};
+use amqprs::channel::Channel;
+use amqprs::connection::Connection;
+use amqprs::error::Error;
+use amqprs::{Ack, BasicProperties, Cancel, Close, CloseChannel, Nack, Return};
+use async_trait::async_trait;
+use tokio::sync::mpsc;
+
+#[derive(Clone)]
+pub(super) struct Listener(mpsc::UnboundedSender<News>);
+
+pub(super) enum News {
+    /// The broker has dealt with the message of this number.
+    Confirmed(u64),
+    /// A queue does not take the message.
+    Refused,
+    /// The message is routed to no queue.
+    Returned,
+    /// The broker has stopped reading, for this reason.
+    Blocked(String),
+    /// The broker closes the channel or the connection, for this reason.
+    Closed(String),
+}
+
+impl Listener {
+    pub(super) fn new() -> (Self, mpsc::UnboundedReceiver<News>) {
+        let (sender, news) = mpsc::unbounded_channel();
+        (Self(sender), news)
+    }
+
+    fn tell(&self, news: News) {
+        // A session that has ended needs no news.
+        let _ = self.0.send(news);
+    }
+}
+
+#[async_trait]
+impl ConnectionCallback for Listener {
+    async fn close(&mut self, _: &Connection, close: Close) -> Result<(), Error> {
+        self.tell(News::Closed(close.reply_text().clone()));
+        Ok(())
+    }
+
+    async fn blocked(&mut self, _: &Connection, reason: String) {
+        self.tell(News::Blocked(reason));
+    }
+
+    async fn unblocked(&mut self, _: &Connection) {}
+
+    async fn secret_updated(&mut self, _: &Connection) {}
+}
+
+#[async_trait]
+impl ChannelCallback for Listener {
+    async fn close(&mut self, _: &Channel, close: CloseChannel) -> Result<(), Error> {
+        self.tell(News::Closed(close.reply_text().clone()));
+        Ok(())
+    }
+
+    async fn cancel(&mut self, _: &Channel, _: Cancel) -> Result<(), Error> {
+        Ok(())
+    }
+
+    async fn flow(&mut self, _: &Channel, is_active: bool) -> Result<bool, Error> {
+        Ok(is_active)
+    }
+
+    async fn publish_ack(&mut self, _: &Channel, ack: Ack) {
+        self.tell(News::Confirmed(ack.delivery_tag()));
+    }
+
+    async fn publish_nack(&mut self, _: &Channel, _: Nack) {
+        self.tell(News::Refused);
+    }
+
+    async fn publish_return(&mut self, _: &Channel, _: Return, _: BasicProperties, _: Vec<u8>) {
+        self.tell(News::Returned);
+    }
+}

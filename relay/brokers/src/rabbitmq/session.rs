@@ -1,0 +1,90 @@
+//! A connection with one channel, on which one message is in flight at most.
+
+use super::Target;
+use super::listener::{Listener, News};
+use crate::client::Failure;
+use crate::endpoint::Endpoint;
+use crate::message::{CONTENT_TYPE, Message};
+use amqprs::BasicProperties;
+use amqprs::channel::{BasicPublishArguments, Channel, ConfirmSelectArguments};
+use amqprs::connection::Connection;
+use amqprs::error::Error;
+use tokio::sync::mpsc;
+
+pub(super) struct Session {
+    connection: Connection,
+    channel: Channel,
+    /// Ends when the connection does.
+    news: mpsc::UnboundedReceiver<News>,
+    /// How many messages were sent. Confirmations count them too.
+    sent_count: u64,
+}
+
+impl Session {
+    pub(super) async fn open(target: &Target) -> Result<Self, Failure> {
+        let opening = async {
+            let (listener, news) = Listener::new();
+            let connection = Connection::open(&target.arguments).await?;
+            connection.register_callback(listener.clone()).await?;
+            let channel = connection.open_channel(None).await?;
+            channel.register_callback(listener).await?;
+            channel.confirm_select(ConfirmSelectArguments::default()).await?;
+            Ok(Self { connection, channel, news, sent_count: 0 })
+        };
+        opening.await.map_err(|error| not_opened(error, &target.endpoint))
+    }
+
+    pub(super) async fn publish(&mut self, exchange: &str, message: Message) -> Result<(), Failure> {
+        let Message { id, name, body, .. } = message;
+        let properties = BasicProperties::default()
+            .with_content_type(CONTENT_TYPE)
+            .with_persistence(true)
+            .with_message_id(&id)
+            .finish();
+        // A message that no queue takes is confirmed like any other. A mandatory one is returned first.
+        let route = BasicPublishArguments::new(exchange, &name).mandatory(true).finish();
+        self.channel.basic_publish(properties, body, route).await.map_err(|_| Failure::closed())?;
+        self.sent_count += 1;
+
+        Err(match self.news.recv().await.ok_or_else(Failure::closed)? {
+            News::Confirmed(count) if count == self.sent_count => return Ok(()),
+            News::Confirmed(_) => Failure::rubbish(),
+            News::Returned => Failure::Refused(format!("no queue is bound to the exchange {exchange} for {name}")),
+            News::Refused => Failure::Refused("a queue refuses the message: it is full or unwell".to_owned()),
+            News::Blocked(reason) => Failure::Refused(format!("RabbitMQ takes no messages for now: {reason}")),
+            // Its code, "precondition failed", has other causes too.
+            News::Closed(reason) if reason.starts_with("PRECONDITION_FAILED - message size") => {
+                Failure::Final(format!("the message is too large: {reason}"))
+            }
+            News::Closed(reason) => Failure::Broken(format!("RabbitMQ says: {reason}")),
+        })
+    }
+
+    pub(super) async fn close(self) {
+        // The channel ends with it. An error means that the connection is gone already.
+        let _ = self.connection.close().await;
+    }
+}
+
+/// The library gives its reasons only as text.
+fn not_opened(error: Error, endpoint: &Endpoint) -> Failure {
+    match error {
+        Error::NetworkError(text)
+            if text == "peer shutdown" || text.contains("reset") || text.contains("close_notify") =>
+        {
+            Failure::Broken(format!(
+                "{endpoint} closed the connection during the login: check the user and the password, and whether it needs TLS"
+            ))
+        }
+        Error::NetworkError(text) => match text.strip_prefix("network io error: ") {
+            Some(cause) => Failure::Broken(format!("cannot connect to {endpoint}: {cause}")),
+            None => Failure::rubbish(),
+        },
+        // The text shows the broker's whole answer, in which its reason is the part in quotes.
+        Error::ConnectionOpenError(text) => Failure::Broken(match text.split('"').nth(1) {
+            Some(reason) => format!("RabbitMQ says: {reason}"),
+            None => format!("cannot connect to {endpoint}: {text}"),
+        }),
+        _ => Failure::closed(),
+    }
+}
