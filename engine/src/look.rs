@@ -42,6 +42,8 @@ pub(crate) mod cost {
     pub(crate) const READ: usize = 2;
     /// To copy a record for the answer.
     pub(crate) const COPY: usize = 4;
+    /// To compute which ticket has a place in a line that was drawn.
+    pub(crate) const PLACED: usize = 90;
     /// Bytes of text that are searched for a word in one unit.
     pub(crate) const SEARCHED: usize = 128;
     /// Bytes of text that are simplified in one unit.

@@ -16,6 +16,7 @@ mod overlap;
 mod people;
 pub(crate) mod precedence;
 mod script;
+mod settings;
 
 use super::rows::DirectoryLoader;
 use super::*;

@@ -166,6 +166,17 @@ pub(super) fn outcomes() -> Vec<Outcome> {
                 )
             }),
         },
+        Outcome::Leased {
+            lease: Box::new(Lease {
+                until: AT,
+                acknowledged: 1_000,
+                gap: Some(Gap { sequence: 300, from: Timestamp(1), to: Timestamp(2) }),
+                histories: vec![(1, 7), (300, 8)],
+            }),
+        },
+        Outcome::Busy { until: AT },
+        Outcome::Parked { parked: vec![true, false] },
+        Outcome::Mended { count: 300, has_more: true },
     ]
 }
 
@@ -259,5 +270,14 @@ pub(super) fn events() -> Vec<Event> {
         Event::ShowtimeMoved { showtime, event: crate::EventId(3) },
         Event::TransferOffered { terms: Some(TransferTerms { days: 7, until: expires_at }) },
         Event::TransferAwaited { order, hold, pay_by: expires_at },
+        Event::StartChanged { starts_at: AT, before: Timestamp(1) },
+        Event::ReminderDue { starts_at: AT },
+        Event::BuyerInformed { order, news: News::Moved },
+        Event::BuyerInformed { order, news: News::Reminder },
+        Event::BuyerInformed { order, news: News::Message(3) },
+        Event::BuyerInformed { order, news: News::CalledOff },
+        Event::TicketsRequested { order },
+        Event::ErrandAsked { organisation, errand: Box::new(Errand::EndpointOff(300)) },
+        Event::LanesMended { sink: text() },
     ]
 }

@@ -45,7 +45,7 @@ impl Shard {
             ShardQuery::Lanes(filter) => ShardAnswer::Lanes(self.lane_views(filter)),
             ShardQuery::Parked { sink, lane, limit } => ShardAnswer::Parked(self.parked_view(sink, *lane, *limit)),
             ShardQuery::Tries { sink, receiver } => ShardAnswer::Tries(self.relays.tries_of(sink, *receiver).to_vec()),
-            &ShardQuery::Reachable { showtime, from, to } => ShardAnswer::Reachable(self.reachable(showtime, from, to)),
+            &ShardQuery::Reachable { showtime, from, to } => return self.reachable(showtime, from, to),
             &ShardQuery::Contact { showtime, number } => {
                 ShardAnswer::Contact(self.contact_of(showtime, number).map(Box::new))
             }

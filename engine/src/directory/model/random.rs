@@ -308,6 +308,9 @@ impl Maker {
         } else if seed % 20 < 4 {
             // Many nodes, for the same reason.
             like(|command| matches!(command, DirectoryCommand::RegisterNode(_)));
+        } else if seed % 80 < 6 {
+            // And many settings.
+            like(|command| matches!(command, DirectoryCommand::PutSetting(_)));
         }
         let envelope = |(command, number)| Envelope { request: is_long.then_some(RequestId(number)), command };
         let mut planned: Vec<_> = planned.into_iter().zip(1 << 50..).map(envelope).collect();

@@ -23,7 +23,7 @@ impl Model {
     }
 
     /// What all changes of the settings of a house come to.
-    pub(super) fn settings(&self, id: OrganisationId) -> BTreeMap<String, Setting> {
+    pub(in crate::directory) fn settings(&self, id: OrganisationId) -> BTreeMap<String, Setting> {
         let mut all = BTreeMap::<String, Setting>::new();
         for change in self.setting_changes.iter().filter(|change| change.organisation == id) {
             let version = all.remove(&change.name).map_or(1, |before| before.version + 1);

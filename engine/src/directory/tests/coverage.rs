@@ -8,7 +8,7 @@ use crate::precedence::name_of;
 use crate::transcript::{is_told, lines, refusals};
 use std::collections::BTreeMap;
 
-const TRANSCRIPTS: [&str; 7] = [
+const TRANSCRIPTS: [&str; 8] = [
     include_str!("amend.rs"),
     include_str!("catalogue.rs"),
     include_str!("cluster.rs"),
@@ -16,6 +16,7 @@ const TRANSCRIPTS: [&str; 7] = [
     include_str!("group.rs"),
     include_str!("overlap.rs"),
     include_str!("people.rs"),
+    include_str!("settings.rs"),
 ];
 
 /// Verbs by the name of their command.

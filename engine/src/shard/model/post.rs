@@ -55,6 +55,7 @@ fn check_email(email: &str) -> Result<(), Refusal> {
 }
 
 fn check_contact(contact: &Contact) -> Result<(), Refusal> {
+    check_len("placeCode", &contact.place_code, 0, 200)?;
     check_language(contact.language)?;
     contact.email.iter().try_for_each(|email| check_email(email))?;
     contact.phone.iter().try_for_each(|phone| check_len("phone", phone, 1, 20))?;

@@ -2,11 +2,13 @@
 
 use super::orders::check_language;
 use crate::group_state::{check_email, check_text};
+use crate::look::{Effort, cost};
 use crate::shard::Shard;
 use crate::{
-    Contact, Outcome, PLACES_PER_ANSWER_MAX, PutContact, Reachable, Refusal, ShowtimeId, TicketNumber, TicketView,
-    UserId,
+    Contact, Look, Outcome, PLACES_PER_ANSWER_MAX, PutContact, Reachable, Refusal, ShardAnswer, ShowtimeId,
+    TicketNumber, TicketView, UserId,
 };
+use std::ops::RangeInclusive;
 
 fn key(showtime: ShowtimeId, user: UserId) -> [u64; 3] {
     [showtime.0, (user.0 >> 64) as u64, user.0 as u64]
@@ -53,15 +55,26 @@ impl Shard {
         Some((self.ticket_view(showtime, number), contact.clone()))
     }
 
-    pub(crate) fn reachable(&self, id: ShowtimeId, from: u64, to: u64) -> Reachable {
+    pub(crate) fn reachable(&self, id: ShowtimeId, from: u64, to: u64) -> Look<Self> {
         let showtime = self.showtimes.get(&id).filter(|_| self.post.contacts.under(&[id.0]).next().is_some());
-        let Some(showtime) = showtime else { return Reachable::default() };
-        let (line, to) = (&showtime.line, to.min(showtime.line.head.joined));
+        let Some(showtime) = showtime else { return Look::Answer(ShardAnswer::Reachable(Reachable::default())) };
+        let to = to.min(showtime.line.head.joined);
         let last = to.min(from.saturating_add(PLACES_PER_ANSWER_MAX - 1));
-        let has_contact = |number: &TicketNumber| {
-            line.owner(*number).is_some_and(|user| self.post.contacts.contains_key(&key(id, user)))
-        };
-        let tickets = (from..=last).filter_map(|place| line.ticket_at(place, showtime.sale().method));
-        Reachable { tickets: tickets.filter(has_contact).collect(), next: (last < to).then(|| last + 1) }
+        self.find_reachable(id, from..=last, Reachable { tickets: Vec::new(), next: (last < to).then(|| last + 1) })
+    }
+
+    fn find_reachable(&self, id: ShowtimeId, mut places: RangeInclusive<u64>, mut found: Reachable) -> Look<Self> {
+        let mut effort = Effort::new(&self.state.bounds);
+        while let (Some(showtime), Some(place)) = (self.showtimes.get(&id), places.next()) {
+            let has_contact = |number: &TicketNumber| {
+                showtime.line.owner(*number).is_some_and(|user| self.post.contacts.contains_key(&key(id, user)))
+            };
+            found.tickets.extend(showtime.line.ticket_at(place, showtime.sale().method).filter(has_contact));
+            effort.spend(cost::PLACED);
+            if effort.is_spent() {
+                return Look::More(Box::new(move |shard: &Self| shard.find_reachable(id, places, found)));
+            }
+        }
+        Look::Answer(ShardAnswer::Reachable(found))
     }
 }

@@ -354,3 +354,29 @@ fn a_bent_head_of_a_line_never_panics() {
         }
     }
 }
+
+#[test]
+fn what_relays_and_the_post_keep_is_not_loaded_without_what_it_belongs_to() {
+    let mut world = World::with_bounds(Bounds::SMALL);
+    commands::script(&mut world, "0s one lease mail 30s; 0s one park mail r1:1,2; 0s one reached mail 0 tried=r1:1");
+    let rows = world.shard.rows();
+    // The lease, the lane, and each of its parcels.
+    let needed: Vec<&Row> = rows.iter().filter(|row| (0x42..=0x44).contains(&row.key[0])).collect();
+    assert_eq!(needed.len(), 4);
+    for lost in needed {
+        assert!(load(Bounds::SMALL, rows.iter().filter(|row| *row != lost).cloned()).is_err(), "{lost:?}");
+    }
+    let mut other = World::with_bounds(Bounds::SMALL);
+    commands::script(
+        &mut other,
+        "0s org sale fifo rate=6000; 0s ann join; 1s ann claim; 1s ann hold A1; 1s ann order h1; 1s ann language o1 de; \
+         1s ann contact phone=1; 1s org write Doors at six",
+    );
+    let strays: Vec<Row> = other.shard.rows().into_iter().filter(|row| (0x46..=0x49).contains(&row.key[0])).collect();
+    assert_eq!(strays.len(), 4);
+    for stray in strays {
+        let mut rows = [&rows[..], std::slice::from_ref(&stray)].concat();
+        rows.sort_by(|one, other| one.key.cmp(&other.key));
+        assert!(load(Bounds::SMALL, rows).is_err(), "{stray:?}");
+    }
+}

@@ -10,7 +10,7 @@ use crate::precedence::name_of;
 use crate::transcript::{MARK, is_told, lines, refusals};
 use std::collections::BTreeSet;
 
-const TRANSCRIPTS: [&str; 15] = [
+const TRANSCRIPTS: [&str; 17] = [
     include_str!("amend.rs"),
     include_str!("admission.rs"),
     include_str!("best.rs"),
@@ -20,8 +20,10 @@ const TRANSCRIPTS: [&str; 15] = [
     include_str!("ledger.rs"),
     include_str!("money.rs"),
     include_str!("outage.rs"),
+    include_str!("post.rs"),
     include_str!("presence.rs"),
     include_str!("refusals.rs"),
+    include_str!("relays.rs"),
     include_str!("sinks.rs"),
     include_str!("storage.rs"),
     include_str!("transactions.rs"),

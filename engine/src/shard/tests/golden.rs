@@ -319,6 +319,24 @@ fn who_is_there_and_who_came_back_is_written_as_level_3_was() {
 }
 
 #[test]
+fn relays_and_post_are_written_as_level_3_is() {
+    let mut world = World::with_bounds(Bounds::SMALL);
+    commands::script(
+        &mut world,
+        "0s org raise 3; 0s org sale fifo rate=6000; 0s ann join; 1s ann claim; 1s repeat 3 ann hold A{}; \
+         1s repeat 3 ann order h{}; 1s ann pay o1 p1 ok 5000; 1s ann language o1 de; 1s org resend o1; \
+         1s org undelivered o1 full; 1s ann contact email=a@b.example phone=1 push=abc; 2s org start 90000s v2; \
+         2s org write Doors at six; 2s org start 99000s v3; 2s one lease mail 30s; 2s one park mail r1/5:7 again=9s; \
+         2s one reached mail 3 tried=r1:6",
+    );
+    let tables = |row: &Row| (0x42..=0x49).contains(&row.key[0]) || row.key[0] == 0x3f;
+    let rows: Vec<Row> = world.shard.rows().into_iter().filter(tables).collect();
+    assert_eq!(rows.len(), 9, "a table without a row is a table untested");
+    let fixture = include_str!("../../../tests/fixtures/shard-post-v3.txt");
+    golden::check("shard-post-v3.txt", fixture, &rows.iter().map(row_line).collect::<Vec<_>>());
+}
+
+#[test]
 fn commands_are_written_as_version_1_was() {
     let lines: Vec<String> = samples().into_iter().map(command_line).collect();
     golden::check_complete::<ShardCommand>("shard-commands-v1.txt", &lines);

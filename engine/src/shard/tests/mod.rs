@@ -24,10 +24,12 @@ mod money;
 mod on_sale;
 mod outage;
 mod payments;
+mod post;
 mod precedence;
 mod presence;
 mod random;
 mod refusals;
+mod relays;
 mod sinks;
 mod storage;
 mod transactions;
@@ -105,6 +107,11 @@ fn places_name(places: &Places) -> String {
 
 fn time(at: Timestamp) -> String {
     if at.0.is_multiple_of(1_000) { format!("{}s", at.0 / 1_000) } else { format!("{}ms", at.0) }
+}
+
+fn list(texts: impl Iterator<Item = String>, between: &str) -> String {
+    let texts: Vec<String> = texts.collect();
+    if texts.is_empty() { "nothing".into() } else { texts.join(between) }
 }
 
 fn parse_time(text: &str) -> u64 {
@@ -380,6 +387,8 @@ impl World {
                 found.into_iter().map(view).collect::<Vec<_>>().join("; ")
             }
             "ledger" | "asked" => self.show_money(what),
+            "sink" | "lanes" | "tries" => self.show_relays(what),
+            "news" | "contacts" | "mails" => self.show_post(what),
             "last" => {
                 let from = self.shard.last_sequence().saturating_sub(2).max(1);
                 let events = self.shard.events(from, 3).unwrap();
@@ -624,6 +633,10 @@ fn outcome_text(outcome: &Outcome) -> String {
         Outcome::SeatsUnblocked { blocks } => format!("unblocked {}", blocks_text(blocks)),
         Outcome::PaymentKnown { payment, order } => format!("p{} known, {}", payment.0, order_text(order)),
         Outcome::Transacted { transaction } => transactions::text(transaction),
+        Outcome::Leased { lease } => relays::lease_text(lease),
+        Outcome::Busy { until } => format!("busy until {}", time(*until)),
+        Outcome::Parked { parked } => list(parked.iter().map(|it| if *it { "parked" } else { "no room" }.into()), ", "),
+        Outcome::Mended { count, has_more } => format!("{count} mended{}", if *has_more { ", more to do" } else { "" }),
         other => format!("{other:?}"),
     }
 }

@@ -29,6 +29,7 @@ mod catalogue;
 mod cluster;
 mod group;
 mod people;
+mod settings;
 mod showtimes;
 
 use super::script::{self, Words};
@@ -68,6 +69,7 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         showtimes::entries(),
         people::entries(),
         amend::entries(),
+        settings::entries(),
     ];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });

@@ -60,6 +60,7 @@ fn register_sink() -> Entry {
         refused: |_| {
             vec![
                 row!(RegisterSink, "OutOfBounds", |ask| ask.sink.clear()),
+                apart(row!(RegisterSink, "NotLeased", "5s one lease broker 30s", |_ask| {}), &["AtCapacity"]),
                 prepared(row!(RegisterSink, "AtCapacity", |_ask| {}), |world| {
                     for number in 0..100 {
                         let sink = format!("sink{number}");
@@ -94,6 +95,7 @@ fn acknowledge_events() -> Entry {
             vec![
                 row!(AcknowledgeEvents, "OutOfBounds", |ask| ask.sequence = 1_000_000),
                 row!(AcknowledgeEvents, "NoSuchSink", |ask| ask.sink = "other".into()),
+                row!(AcknowledgeEvents, "NotLeased", "5s one lease broker 30s", |_ask| {}),
                 prepared(row!(AcknowledgeEvents, "SinkLapsed", |_ask| {}), |world| {
                     world.shard.state.journal.sinks.get_mut("broker").unwrap().is_lapsed = true;
                 }),
@@ -114,7 +116,12 @@ fn remove_sink() -> Entry {
         read: |Line { words, .. }| ShardCommand::RemoveSink(RemoveSink { sink: words.concat() }),
         samples: vec![(350, ShardCommand::RemoveSink(RemoveSink { sink: text() }))],
         granted: vec![(ShardCommand::RemoveSink(RemoveSink { sink: "broker".into() }), nothing)],
-        refused: |_| vec![row!(RemoveSink, "OutOfBounds", |ask| ask.sink = long(101))],
+        refused: |_| {
+            vec![
+                row!(RemoveSink, "OutOfBounds", |ask| ask.sink = long(101)),
+                row!(RemoveSink, "InUse", "5s one lease broker 30s; 5s one park broker r1:1", |_ask| {}),
+            ]
+        },
         weight: 6,
         may_matter: |_, _| true,
         draw: |dice, _, _| ShardCommand::RemoveSink(RemoveSink { sink: any::sink(dice) }),

@@ -26,6 +26,8 @@ mod group;
 mod holds;
 mod line;
 mod money;
+mod post;
+mod relays;
 mod sale;
 mod transactions;
 
@@ -94,6 +96,8 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         money::entries(),
         amend::entries(),
         transactions::entries(),
+        post::entries(),
+        relays::entries(),
     ];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });
@@ -128,6 +132,16 @@ pub(super) fn random(dice: &mut Dice, model: &Model) -> ShardCommand {
             return (entry.draw)(dice, model, &of);
         }
     }
+}
+
+/// A random command of relays, or else of the post.
+pub(super) fn random_of_topic(dice: &mut Dice, model: &Model, is_of_relays: bool) -> ShardCommand {
+    static TOPICS: LazyLock<[Vec<Entry>; 2]> = LazyLock::new(|| [post::entries(), relays::entries()]);
+    let topic = &TOPICS[usize::from(is_of_relays)];
+    let entry = dice.pick(&Vec::from_iter(topic.iter().flat_map(|entry| vec![entry; entry.weight as usize])));
+    let showtime = ShowtimeId::new(GROUP, 1 + dice.below(2));
+    let of = Subject::draw(dice, model, "", showtime);
+    (entry.draw)(dice, model, &of)
 }
 
 fn any_entry(dice: &mut Dice) -> &'static (&'static str, Entry) {
@@ -178,7 +192,7 @@ fn prepared(row: ShardRow, setup: fn(&mut World)) -> ShardRow {
     ShardRow { setup, ..row }
 }
 
-fn script(world: &mut World, lines: &str) {
+pub(super) fn script(world: &mut World, lines: &str) {
     for line in lines.split(';').map(str::trim).filter(|line| !line.is_empty()) {
         let right = world.run(line);
         assert!(!right.starts_with("refused"), "{line} => {right}");
@@ -216,6 +230,11 @@ fn text() -> String {
 /// The hold that a line names first, such as `h1`.
 fn hold_in(words: &[&str]) -> HoldId {
     HoldId::new(GROUP, words[0][1..].parse().unwrap())
+}
+
+/// The value of a word like `name=value`.
+fn value_of<'a>(words: &[&'a str], name: &str) -> Option<&'a str> {
+    words.iter().find_map(|word| word.strip_prefix(name)?.strip_prefix('='))
 }
 
 fn has_ticket(show: &Show, is_wanted: fn(&At) -> bool) -> bool {

@@ -5,6 +5,7 @@
 //! machine is rebuilt from that store and the commands since: it must be the same to the byte, and goes on.
 
 mod kinds;
+mod post;
 
 use super::commands::{self, ENTRIES, any};
 use super::{GROUP, load, precedence, seat_names, time};
@@ -234,6 +235,8 @@ impl Pair {
             same("orders", &self.all_pages(&filter)?, &model.orders_found(&filter))?;
         }
         self.compare_money()?;
+        self.compare_post()?;
+        self.compare_relays()?;
         let mut under_way = model.payments_under_way();
         let (after, limit) = (under_way.first().map(|view| view.order.order), 2);
         under_way.truncate(100);
@@ -374,6 +377,8 @@ struct Maker {
     made: Vec<Envelope<ShardCommand>>,
     /// Commands that come next, before any random ones.
     planned: Vec<ShardCommand>,
+    /// Set if the run favours a topic, which would get few commands otherwise: that of relays, or else the post.
+    favours_relays: Option<bool>,
 }
 
 impl Maker {
@@ -409,13 +414,21 @@ impl Maker {
             let limits = SetLimits { events_max: Some(1_000), ..SetLimits::default() };
             planned.push(ShardCommand::SetLimits(limits));
             planned.extend(["lazy", "idle"].map(|sink| ShardCommand::RegisterSink(RegisterSink { sink: sink.into() })));
+            let lease = ShardCommand::LeaseSink(LeaseSink { sink: "mail".into(), owner: 1, seconds: 0 });
+            planned.push(lease);
             let message = |n: u64| SetQueueMessage { showtime: super::showtime_id(), text: Some(n.to_string()) };
             planned.extend((0..1_000).map(|n| ShardCommand::SetQueueMessage(message(n))));
             let acknowledge = AcknowledgeEvents { sink: "lazy".into(), sequence: 1 };
             planned.push(ShardCommand::AcknowledgeEvents(acknowledge));
         }
         planned.reverse();
-        Self { dice, at: 0, made: Vec::new(), planned }
+        let favours_relays = match seed % 14 {
+            _ if seed % 200 < 2 => Some(true),
+            0 | 1 => Some(false),
+            2 | 3 => Some(true),
+            _ => None,
+        };
+        Self { dice, at: 0, made: Vec::new(), planned, favours_relays }
     }
 
     fn next(&mut self, model: &Model) -> Step {
@@ -431,8 +444,16 @@ impl Maker {
             8 => dice.below(2_000),
             _ => dice.below(30_000) * u64::from(dice.one_in(8)),
         };
+        if self.favours_relays == Some(false) && dice.one_in(80) {
+            // Contacts end a day after the start.
+            self.at += 86_400_000;
+        }
         let request = dice.one_in(2).then(|| RequestId(u128::from(dice.below(1 << 40))));
-        let fresh = Envelope { request, command: commands::random(dice, model) };
+        let command = match self.favours_relays.filter(|_| dice.one_in(3)) {
+            Some(is_of_relays) => commands::random_of_topic(dice, model, is_of_relays),
+            None => commands::random(dice, model),
+        };
+        let fresh = Envelope { request, command };
         // Sometimes a request is retried, now and then with another body.
         let earlier = dice.below(self.made.len() as u64) as usize;
         let envelope = match dice.below(30) {

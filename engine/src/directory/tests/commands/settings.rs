@@ -1,0 +1,44 @@
+//! The command that stores a setting of a house.
+
+use super::*;
+
+pub(super) fn entries() -> Vec<Entry> {
+    vec![put_setting_entry()]
+}
+
+fn put(organisation: u64, name: &str, expected_version: Option<u64>, value: Option<String>) -> DirectoryCommand {
+    let (organisation, value) = (OrganisationId(organisation), value.map(Secret));
+    DirectoryCommand::PutSetting(PutSetting { organisation, name: name.into(), expected_version, value })
+}
+
+fn put_setting_entry() -> Entry {
+    Entry {
+        verb: "set",
+        read: |words| put(words.id("org"), &words.plain[1], words.version(), words.option("to")),
+        samples: vec![(392, put(1, "sender", Some(0), Some("Opera".into())))],
+        granted: vec![(put(1, "sender", Some(0), Some("Opera".into())), nothing)],
+        refused: || {
+            vec![
+                row!(PutSetting, "OutOfBounds", |ask| ask.name = long(41)),
+                row!(PutSetting, "OutOfBounds", |ask| ask.value = Some(Secret(long(SETTING_LEN_MAX + 1)))),
+                row!(PutSetting, "NoSuchOrganisation", |ask| ask.organisation = OrganisationId(9)),
+                row!(PutSetting, "VersionMismatch", |ask| ask.expected_version = Some(9)),
+                row!(
+                    PutSetting,
+                    "AtCapacity",
+                    |world| fill(world, |number| put(1, &number.to_string(), None, Some(long(1)))),
+                    |_ask| {}
+                ),
+            ]
+        },
+        draw: |dice, model| {
+            // Now and then the first house fills up.
+            if dice.one_in(2) {
+                return put(1, &dice.below(40).to_string(), None, Some(long(SETTING_LEN_MAX)));
+            }
+            let (house, name) = (dice.number(model.organisations.len() as u64), dice.text(1, 40));
+            let version = model.settings(OrganisationId(house)).get(&name).map_or(0, |setting| setting.version);
+            put(house, &name, dice.version(Some(version)), (!dice.one_in(4)).then(|| dice.text(1, SETTING_LEN_MAX)))
+        },
+    }
+}

@@ -1,0 +1,288 @@
+//! The commands of relays. In a transcript, who sends one is its owner. A lane is `r1` for receiver 1, or `r1/5` with a key,
+//! and `r1:7,8` are its parcels 7 and 8.
+
+use super::*;
+
+pub(super) fn entries() -> Vec<Entry> {
+    vec![lease_sink(), acknowledge_leased(), park_deliveries(), mend_lanes(), redeliver()]
+}
+
+const LANE: Lane = Lane { receiver: 1, showtime: Some(SHOWTIME), key: 0 };
+
+fn parcel(sequence: Sequence) -> Parcel {
+    let (at, event) = (Timestamp(sequence), Event::QueueOpened);
+    Parcel { record: EventRecord { sequence, at, showtime: Some(SHOWTIME), event, chain: [1; 32] }, part: 0 }
+}
+
+fn setback(next_at: Option<Timestamp>) -> Setback {
+    Setback { next_at, why: "down".into() }
+}
+
+fn tried(receiver: u64, parcel: Parcel, at: Timestamp) -> Try {
+    Try { receiver, parcel, at, took: 300, is_delivered: true, said: "200".into() }
+}
+
+/// The lane and the parcels of a word like `r1/5:7,8`.
+fn lane_in(word: &str) -> (Lane, Vec<Parcel>) {
+    let (lane, parcels) = word.split_once(':').unwrap_or((word, ""));
+    let (receiver, key) = lane[1..].split_once('/').unwrap_or((&lane[1..], "0"));
+    let parcels = parcels.split_terminator(',').map(|sequence| parcel(sequence.parse().unwrap()));
+    (Lane { receiver: receiver.parse().unwrap(), key: key.parse().unwrap(), ..LANE }, parcels.collect())
+}
+
+/// The setback of `again=10s` or `again=never`.
+fn setback_in(words: &[&str]) -> Option<Setback> {
+    value_of(words, "again").map(|at| setback((at != "never").then(|| Timestamp(parse_time(at)))))
+}
+
+fn any_sink(dice: &mut Dice, model: &Model) -> String {
+    let leased: Vec<String> = model.leases.keys().cloned().collect();
+    match dice.below(10) {
+        0 => any::sink(dice),
+        1 => "hooks".into(),
+        _ if leased.is_empty() => "mail".into(),
+        _ => dice.pick(&leased),
+    }
+}
+
+/// A sink, mostly with the relay that has it.
+fn any_lease(dice: &mut Dice, model: &Model) -> (String, u128) {
+    let sink = any_sink(dice, model);
+    let owner = model.leases.get(&sink).filter(|_| !dice.one_in(8)).map(|lease| lease.owner);
+    (sink, owner.unwrap_or_else(|| dice.below(3).into()))
+}
+
+fn any_seconds(dice: &mut Dice) -> u32 {
+    if dice.one_in(30) { 301 } else { dice.pick(&[0, 1, 1, 30, 300]) }
+}
+
+/// Mostly a lane that is parked.
+fn any_lane(dice: &mut Dice, model: &Model) -> Lane {
+    if model.lanes.is_empty() || dice.one_in(2) {
+        let showtime = dice.pick(&[None, Some(SHOWTIME), Some(SHOWTIME)]);
+        return Lane { receiver: dice.below(3), showtime, key: dice.pick(&[0, 0, u64::MAX]) };
+    }
+    dice.pick(&model.lanes).lane
+}
+
+fn any_parcel(dice: &mut Dice) -> Parcel {
+    let mut parcel = Parcel { part: u64::from(dice.one_in(6)), ..parcel(1 + dice.below(5)) };
+    if dice.one_in(6) {
+        parcel.record.event = Event::QueueMessageSet { text: Some(long(dice.pick(&[300, 1_500, 40_000]))) };
+    }
+    parcel
+}
+
+fn any_said(dice: &mut Dice) -> String {
+    long(if dice.one_in(40) { 301 } else { dice.pick(&[0, 3, 300]) })
+}
+
+fn any_setback(dice: &mut Dice, model: &Model) -> Setback {
+    Setback { next_at: dice.pick(&[None, Some(model.now), Some(model.now + Millis(900))]), why: any_said(dice) }
+}
+
+fn leased(sink: &str, owner: u128, seconds: u32) -> ShardCommand {
+    ShardCommand::LeaseSink(LeaseSink { sink: sink.into(), owner, seconds })
+}
+
+fn lease_mail(world: &mut World) {
+    ask(world, None, leased("mail", 1, 30)).unwrap();
+}
+
+fn lease_sink() -> Entry {
+    Entry {
+        verb: "lease",
+        read: |Line { words, user, .. }| leased(words[0], user.0, (parse_time(words[1]) / 1_000) as u32),
+        samples: vec![(8_200, leased("mail", 1, 30))],
+        granted: vec![(leased("mail", 1, 30), nothing)],
+        refused: |_| {
+            vec![
+                row!(LeaseSink, "OutOfBounds", |ask| ask.sink.clear()),
+                row!(LeaseSink, "OutOfBounds", |ask| ask.seconds = 301),
+                row!(LeaseSink, "AtCapacity", "5s repeat 100 org register sink{}", |_ask| {}),
+            ]
+        },
+        weight: 5,
+        may_matter: |_, _| true,
+        draw: |dice, model, _| leased(&any_sink(dice, model), dice.below(3).into(), any_seconds(dice)),
+    }
+}
+
+fn acknowledge_leased() -> Entry {
+    let sample = ShardCommand::AcknowledgeLeased(AcknowledgeLeased {
+        sink: "mail".into(),
+        owner: 1,
+        seconds: 30,
+        sequence: 2,
+        closes_gap: true,
+        progress: vec![LaneProgress { lane: LANE, delivered: vec![(1, 0)], setback: Some(setback(None)) }],
+        tries: vec![tried(1, parcel(1), Timestamp(7))],
+    });
+    Entry {
+        verb: "reached",
+        read: |Line { words, user, .. }| {
+            let progress = value_of(words, "sent").map(lane_in).map(|(lane, parcels)| LaneProgress {
+                lane,
+                delivered: parcels.iter().map(Parcel::id).collect(),
+                setback: setback_in(words),
+            });
+            let (lane, logged) = value_of(words, "tried").map(lane_in).unwrap_or_default();
+            let logged = logged.into_iter().map(|parcel| tried(lane.receiver, parcel.clone(), parcel.record.at));
+            ShardCommand::AcknowledgeLeased(AcknowledgeLeased {
+                sink: words[0].into(),
+                owner: user.0,
+                seconds: value_of(words, "for").map_or(30, |span| (parse_time(span) / 1_000) as u32),
+                sequence: words[1].parse().unwrap(),
+                closes_gap: words.contains(&"gap"),
+                progress: progress.into_iter().collect(),
+                tries: logged.collect(),
+            })
+        },
+        samples: vec![(8_220, sample.clone())],
+        granted: vec![(sample, lease_mail)],
+        refused: |_| {
+            vec![
+                row!(AcknowledgeLeased, "OutOfBounds", |ask| ask.seconds = 301),
+                row!(AcknowledgeLeased, "OutOfBounds", |ask| ask.sequence = 1_000_000),
+                row!(AcknowledgeLeased, "OutOfBounds", |ask| ask.progress[0].delivered = vec![(1, 0); 1_001]),
+                row!(AcknowledgeLeased, "OutOfBounds", |ask| ask.tries = vec![ask.tries[0].clone(); 1_001]),
+                row!(AcknowledgeLeased, "OutOfBounds", |ask| ask.tries[0].said = long(301)),
+                row!(AcknowledgeLeased, "NoSuchSink", |ask| ask.sink = "other".into()),
+                row!(AcknowledgeLeased, "NotLeased", |ask| ask.owner = 2),
+                prepared(row!(AcknowledgeLeased, "SinkLapsed", |_ask| {}), |world| {
+                    world.shard.state.journal.sinks.get_mut("mail").unwrap().is_lapsed = true;
+                }),
+            ]
+        },
+        weight: 8,
+        may_matter: |model, _| !model.leases.is_empty(),
+        draw: |dice, model, _| {
+            let (sink, owner) = any_lease(dice, model);
+            let progress = (0..dice.below(3)).map(|_| LaneProgress {
+                lane: any_lane(dice, model),
+                delivered: (0..dice.below(3)).map(|_| any_parcel(dice).id()).collect(),
+                setback: dice.one_in(2).then(|| any_setback(dice, model)),
+            });
+            let progress = progress.collect();
+            let tries = (0..dice.below(4))
+                .map(|_| Try { said: any_said(dice), ..tried(dice.below(3), any_parcel(dice), model.now) });
+            let tries = tries.collect();
+            let (seconds, closes_gap) = (any_seconds(dice), dice.one_in(4));
+            let sequence = (model.last_sequence() + 1).saturating_sub(dice.below(30));
+            let ask = AcknowledgeLeased { sink, owner, seconds, sequence, closes_gap, progress, tries };
+            ShardCommand::AcknowledgeLeased(ask)
+        },
+    }
+}
+
+fn park_deliveries() -> Entry {
+    let lane = ParkDelivery { lane: LANE, parcels: vec![parcel(1), parcel(2)], setback: setback(Some(Timestamp(9))) };
+    let sample = ShardCommand::ParkDeliveries(ParkDeliveries { sink: "mail".into(), owner: 1, lanes: vec![lane] });
+    Entry {
+        verb: "park",
+        read: |Line { words, user, .. }| {
+            let setback = setback_in(words).unwrap_or(setback(None));
+            let lanes = words[1..].iter().filter(|word| !word.contains('=')).map(|word| lane_in(word));
+            let lanes = lanes.map(|(lane, parcels)| ParkDelivery { lane, parcels, setback: setback.clone() });
+            ShardCommand::ParkDeliveries(ParkDeliveries {
+                sink: words[0].into(),
+                owner: user.0,
+                lanes: lanes.collect(),
+            })
+        },
+        samples: vec![(8_210, sample.clone())],
+        granted: vec![(sample, lease_mail)],
+        refused: |_| {
+            vec![
+                row!(ParkDeliveries, "OutOfBounds", |ask| ask.lanes[0].parcels.clear()),
+                row!(ParkDeliveries, "OutOfBounds", |ask| ask.lanes[0].parcels = vec![parcel(1); 1_001]),
+                row!(ParkDeliveries, "OutOfBounds", |ask| ask.lanes[0].lane.showtime = Some(ShowtimeId(0))),
+                row!(ParkDeliveries, "OutOfBounds", |ask| ask.lanes[0].setback.why = long(301)),
+                row!(ParkDeliveries, "NoSuchSink", |ask| ask.sink = "other".into()),
+                row!(ParkDeliveries, "NotLeased", |ask| ask.owner = 2),
+            ]
+        },
+        weight: 8,
+        may_matter: |model, _| !model.leases.is_empty(),
+        draw: |dice, model, _| {
+            let (sink, owner) = any_lease(dice, model);
+            let lanes = (0..=dice.below(3)).map(|_| {
+                let count = if dice.one_in(40) { 0 } else { 1 + dice.below(4) };
+                let parcels = (0..count).map(|_| any_parcel(dice)).collect();
+                ParkDelivery { lane: any_lane(dice, model), parcels, setback: any_setback(dice, model) }
+            });
+            ShardCommand::ParkDeliveries(ParkDeliveries { sink, owner, lanes: lanes.collect() })
+        },
+    }
+}
+
+fn mended(sink: &str, lanes: Lanes, remedy: Remedy) -> ShardCommand {
+    ShardCommand::MendLanes(MendLanes { sink: sink.into(), lanes, remedy })
+}
+
+fn mend_lanes() -> Entry {
+    Entry {
+        verb: "mend",
+        read: |Line { words, .. }| {
+            let lanes = match words[1] {
+                "all" => Lanes::All,
+                one if one.contains('/') => Lanes::One(lane_in(one).0),
+                receiver => Lanes::Of(lane_in(receiver).0.receiver),
+            };
+            let remedy = match words[2] {
+                "retry" => Remedy::Retry,
+                "drop" => Remedy::Drop,
+                _ => Remedy::Skip((value_of(words, "skip").unwrap().parse().unwrap(), 0)),
+            };
+            mended(words[0], lanes, remedy)
+        },
+        samples: vec![
+            (8_240, mended("mail", Lanes::All, Remedy::Retry)),
+            (8_241, mended("mail", Lanes::One(LANE), Remedy::Skip((1, 0)))),
+            (8_242, mended("mail", Lanes::Of(1), Remedy::Drop)),
+        ],
+        granted: vec![(mended("mail", Lanes::All, Remedy::Retry), lease_mail)],
+        refused: |_| vec![row!(MendLanes, "NoSuchSink", |ask| ask.sink = "other".into())],
+        weight: 4,
+        may_matter: |model, _| !model.lanes.is_empty(),
+        draw: |dice, model, _| {
+            let (lane, id) = (any_lane(dice, model), any_parcel(dice).id());
+            let lanes = dice.pick(&[Lanes::All, Lanes::Of(lane.receiver), Lanes::One(lane)]);
+            mended(&any_sink(dice, model), lanes, dice.pick(&[Remedy::Retry, Remedy::Drop, Remedy::Skip(id)]))
+        },
+    }
+}
+
+fn again(sink: &str, receiver: u64, parcel: ParcelId) -> ShardCommand {
+    ShardCommand::Redeliver(Redeliver { sink: sink.into(), receiver, parcel })
+}
+
+fn redeliver() -> Entry {
+    Entry {
+        verb: "redeliver",
+        read: |Line { words, .. }| {
+            let (lane, parcels) = lane_in(words[1]);
+            again(words[0], lane.receiver, parcels[0].id())
+        },
+        samples: vec![(8_230, again("mail", 1, (1, 0)))],
+        granted: vec![(again("mail", 1, (1, 0)), |world| {
+            script(world, "5s one lease mail 30s; 5s one reached mail 1 tried=r1:1");
+        })],
+        refused: |_| {
+            vec![
+                row!(Redeliver, "NoSuchSink", |ask| ask.sink = "other".into()),
+                row!(Redeliver, "NoSuchDelivery", |ask| ask.parcel = (2, 0)),
+                row!(Redeliver, "AtCapacity", "5s one park mail r1/1:1 r1/2:1", |_ask| {}),
+            ]
+        },
+        weight: 3,
+        may_matter: |model, _| !model.logs.is_empty(),
+        draw: |dice, model, _| {
+            if model.logs.is_empty() || dice.one_in(5) {
+                return again(&any_sink(dice, model), dice.below(3), any_parcel(dice).id());
+            }
+            let log = dice.pick(&model.logs);
+            again(&log.sink, log.receiver, dice.pick(&log.tries).parcel.id())
+        },
+    }
+}

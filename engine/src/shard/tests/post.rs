@@ -1,0 +1,185 @@
+//! Who is told what: reminders, moves, messages, contacts and single mails. A day has 86400s.
+
+use super::*;
+use expect_test::expect;
+
+impl World {
+    /// The news since the last look, who can be reached, or what is known of the mails of the first order.
+    pub(super) fn show_post(&mut self, what: &str) -> String {
+        let order = OrderId::new(GROUP, 1);
+        match what {
+            "news" => {
+                let records = self.shard.events(self.seen + 1, 1_000).unwrap();
+                self.seen = self.shard.last_sequence();
+                let news = records.into_iter().filter_map(|record| match record.event {
+                    Event::BuyerInformed { order, news } => Some(format!("o{} {news:?}", order.counter())),
+                    Event::StartChanged { starts_at, before } => {
+                        Some(format!("{} to {}", time(before), time(starts_at)))
+                    }
+                    Event::ReminderDue { starts_at } => Some(format!("begins at {}", time(starts_at))),
+                    Event::TicketsRequested { order } => Some(format!("o{} again", order.counter())),
+                    _ => None,
+                });
+                list(news, ", ")
+            }
+            "contacts" => {
+                let query = ShardQuery::Reachable { showtime: showtime_id(), from: 1, to: u64::MAX };
+                let ShardAnswer::Reachable(found) = self.shard.query(&query) else { panic!() };
+                list(found.tickets.iter().map(TicketNumber::to_string), " ")
+            }
+            _ => {
+                let ShardAnswer::Addressee(Some(found)) = self.shard.query(&ShardQuery::Addressee(order)) else {
+                    panic!()
+                };
+                let notes = self.shard.order_notes(order).into_iter().map(|note| format!("{:?}", note.change));
+                format!("in {}: {}", found.language.as_str(), list(notes, ", "))
+            }
+        }
+    }
+}
+
+/// A transcript that begins with five orders, in steps of two. All are paid but `o3`.
+#[track_caller]
+fn check_sold(expect: Expect) {
+    let mut world = World::with_bounds(Bounds::SMALL);
+    commands::script(
+        &mut world,
+        "0s org raise 3; 0s org sale passthrough; 0s repeat 5 u{} hold A{}; 0s repeat 5 u{} order h{}; \
+         0s repeat 2 u{} pay o{} p1 ok 5000; 0s u4 pay o4 p1 ok 5000; 0s u5 pay o5 p1 ok 5000",
+    );
+    crate::transcript::check(expect, |left| world.run(left));
+}
+
+#[test]
+fn holders_are_reminded_a_day_before_and_again_after_a_move() {
+    check_sold(expect![[r#"
+        1s org start 86410s v2  => done
+        9s org show news        => nothing
+        10s org show news       => begins at 86410s, o5 Reminder, o4 Reminder
+        10020ms org show news   => o2 Reminder
+        10040ms org show news   => o1 Reminder
+        20s org start 90000s v2 => done
+        20s org start 86410s v3 => done
+        20s org show news       => nothing
+        30s org start 86450s v4 => done
+        30020ms org tick        => done
+        30040ms org show news   => 86410s to 86450s, o5 Moved, o4 Moved, o3 Moved, o2 Moved, o1 Moved
+        31s org restart         => restarted
+        50s org show news       => begins at 86450s, o5 Reminder, o4 Reminder
+    "#]]);
+}
+
+#[test]
+fn nobody_is_reminded_of_a_start_that_no_longer_holds() {
+    check_sold(expect![[r#"
+        1s org start 86402s v1   => done
+        2s org show news         => begins at 86402s, o5 Reminder, o4 Reminder
+        2s org start 50000s v2   => done
+        2020ms org show news     => 86402s to 50000s, o5 Moved, o4 Moved
+        2020ms org calloff Storm => done
+        2040ms org tick          => done
+        2060ms org show news     => o5 CalledOff, o4 CalledOff, o3 CalledOff, o2 CalledOff, o1 CalledOff
+        3s org start 86404s v3   => done
+        4s org show news         => nothing
+    "#]]);
+}
+
+#[test]
+fn a_reminder_that_comes_after_the_start_is_left_out() {
+    check_sold(expect![[r#"
+        1s org start 86402s v1 => done
+        86402s org show news   => nothing
+    "#]]);
+}
+
+#[test]
+fn a_circular_survives_a_reload_half_way() {
+    check_sold(expect![[r#"
+        1s org write Doors                   => refused: text is out of bounds: 0 characters are not between 1 and 5000
+        1s org write Doors They open at six. => done
+        1s org write Bar It stays shut.      => done
+        1s org show news                     => o5 Message(0), o4 Message(0)
+        1s org restart                       => restarted
+        1s u6 hold A6                        => h6 of u6: A6, 5000 until 301s
+        1s u6 order h6                       => o6 pendingPayment until 601s: A6, 5000
+        1s u6 pay o6 p1 ok 5000              => o6 completed: A6, 5000, captured 5000
+        1s org refund o1                     => o1 refundDue: , 5000, captured 5000, due 5000
+        1020ms org show news                 => o2 Message(0)
+        1020ms org restart                   => restarted
+        1040ms org show news                 => nothing
+        1060ms org tick                      => done
+        1080ms org tick                      => done
+        1100ms org show news                 => o5 Message(1), o4 Message(1), o2 Message(1)
+        2s repeat 18 org write More {}       => done
+        2s org write More still              => refused: messages to ticket holders are at their bound
+    "#]]);
+}
+
+#[test]
+fn contacts_end_a_day_after_the_start() {
+    check_bounds(expect![[r#"
+        0s org sale fifo room=1          => created 1
+        0s u1 contact phone=1            => refused: there is no such ticket
+        0s repeat 7 u{} join             => #7 waiting, place 7, 6 ahead, eta 1s
+        0s u1 contact                    => refused: contact is out of bounds: it names no way
+        0s u1 contact email=nobody       => refused: email is out of bounds: it is no address
+        0s repeat 6 u{} contact phone={} => done
+        0s u7 contact push=abc           => refused: contacts are at their bound
+        0s u2 contact email=a@b.example  => done
+        0s u3 contact none               => done
+        0s u7 contact push=abc           => done
+        1s org start 100s v1             => done
+        86499s org show contacts         => #1 #2 #4 #5 #6 #7
+        86500s org show contacts         => #5 #6 #7
+        86500s org restart               => restarted
+        86500020ms org show contacts     => nothing
+        86501s u1 contact phone=1        => done
+        86501s org show contacts         => nothing
+    "#]]);
+}
+
+#[test]
+fn an_order_knows_its_language_and_what_became_of_its_mails() {
+    check_sold(expect![[r#"
+        1s org show mails                           => in en: nothing
+        1s u1 language o1 DE                        => refused: language is out of bounds: it is not two small letters
+        1s u1 language o1 de                        => done
+        2s org undelivered o1 full                  => done
+        2s org undelivered o1 full                  => done
+        3s org resend o3                            => refused: the order is pendingPayment
+        3s org resend o1                            => done
+        3s org show news                            => o1 again
+        4s org undelivered o1 full to=old@b.example => done
+        4s org restart                              => restarted
+        4s org show mails                           => in de: Bounced { address: "u1@example.org", why: "full" }, Resent { to: "u1@example.org" }, Bounced { address: "old@b.example", why: "full" }
+    "#]]);
+}
+
+#[test]
+fn an_errand_is_known_by_the_number_of_its_event() {
+    check(expect![[r#"
+        0s org errand tickets nobody       => refused: email is out of bounds: it is no address
+        0s org errand tickets a@b.example  => Stored { version: 1 }
+        0s org errand reminder a@b.example => Stored { version: 2 }
+        0s org show events                 => errands.asked errands.asked
+    "#]]);
+}
+
+#[test]
+fn the_places_of_a_drawn_line_are_searched_in_short_looks_and_in_pages() {
+    let mut world = World { is_checked: false, ..World::new() };
+    commands::script(
+        &mut world,
+        "0s org sale draw prequeue=0s opens=1s; 0s repeat 300 u{} join; 0s repeat 300 u{} contact phone=1; 1s org tick",
+    );
+    let query = |from| ShardQuery::Reachable { showtime: showtime_id(), from, to: u64::MAX };
+    assert!(matches!(world.shard.look(&query(1)), Look::More(_)));
+    let [first, second] = [1, 257].map(|from| match world.shard.query(&query(from)) {
+        ShardAnswer::Reachable(found) => found,
+        other => panic!("{other:?}"),
+    });
+    assert_eq!((first.tickets.len(), first.next, second.next), (256, Some(257), None));
+    let mut all = [first.tickets, second.tickets].concat();
+    all.sort();
+    assert!(all.into_iter().eq((1..=300).map(TicketNumber)));
+}
