@@ -8,11 +8,16 @@ COPY . .
 # not part of the image.
 RUN --mount=type=cache,target=/usr/local/cargo/registry \
     --mount=type=cache,target=/src/target \
-    cargo build --release --locked --bin vestibule \
+    cargo build --release --locked --bin vestibule --features brokers \
     && install -D target/release/vestibule /out/usr/local/bin/vestibule \
     && install -d -m 0700 /out/data /out/certs
 
 FROM debian:bookworm-slim
+# The program has fonts for European scripts, Arabic and Hebrew. These put all other names on tickets.
+# hadolint ignore=DL3008
+RUN apt-get update \
+    && apt-get install --yes --no-install-recommends fonts-noto-core fonts-noto-cjk \
+    && rm -rf /var/lib/apt/lists/*
 LABEL org.opencontainers.image.title="Vestibule" \
       org.opencontainers.image.description="A virtual waiting room and a seat-booking engine in one replicated system" \
       org.opencontainers.image.licenses="Apache-2.0"

@@ -1,4 +1,4 @@
-# Three nodes and two gateways on one machine, each with a certificate of its own:
+# Three nodes, two gateways and a relay on one machine, each with a certificate of its own:
 #
 #   docker compose up --build --detach
 #   docker compose run --rm ctl ctl status
@@ -135,6 +135,19 @@ services:
   gateway-2:
     <<: *gateway
     ports: ["127.0.0.1:8081:8080"]
+
+  # Sends webhooks. For mail, brokers and SMS, mount a file and name it in VESTIBULE_RELAY: see docs/operations/relay.md.
+  relay:
+    <<: *gateway
+    command: [relay]
+    environment:
+      VESTIBULE_NODES: node-1:7100,node-2:7100,node-3:7100
+      VESTIBULE_PUBLIC_URL: http://127.0.0.1:8080
+      VESTIBULE_METRICS: 127.0.0.1:8080
+      VESTIBULE_LOG_FORMAT: json
+      VESTIBULE_TLS_CA: /certs/ca.pem
+      VESTIBULE_TLS_CERT: /certs/gateway.pem
+      VESTIBULE_TLS_KEY: /certs/gateway.key
 
   # Not started with the others: for `docker compose run --rm ctl ctl …`.
   ctl:

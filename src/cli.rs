@@ -46,12 +46,14 @@ impl Cli {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// A cluster and a gateway in one process, with a showtime on sale.
+    /// A cluster, a gateway and a relay in one process, with a showtime on sale.
     Demo(DemoArgs),
     /// One node of a cluster.
     Node(NodeArgs),
     /// A gateway: the HTTP edge of a cluster.
     Gateway(GatewayArgs),
+    /// A relay: sends mail, webhooks, and events for brokers.
+    Relay(crate::relay::RelayArgs),
     /// Sends a crowd of buyers to a showtime, and checks afterwards that what was sold and paid adds up.
     Rush {
         #[command(flatten)]
@@ -96,6 +98,8 @@ pub(crate) struct DemoArgs {
     pub(crate) open: bool,
     #[command(flatten)]
     pub(crate) accounts: PaymentsFile,
+    #[command(flatten)]
+    pub(crate) relay: crate::relay::RelayFile,
     #[command(flatten)]
     pub(crate) sale: SaleArgs,
     /// Print one line of JSON when the showtime is on sale, and nothing else on standard output.
@@ -246,6 +250,8 @@ pub(crate) struct GatewayArgs {
     pub(crate) drand_urls: Vec<String>,
     #[command(flatten)]
     pub(crate) crowd: CrowdArgs,
+    #[command(flatten)]
+    pub(crate) hosts: crate::relay::WebhookHosts,
 }
 
 /// How much a gateway takes, in all and from each address.

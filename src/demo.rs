@@ -1,4 +1,4 @@
-//! `vestibule demo`: a cluster and a gateway in this process, with a showtime on sale.
+//! `vestibule demo`: a cluster, a gateway and a relay in this process, with a showtime on sale.
 
 use crate::cli::{DemoArgs, Nodes, SecurityArgs};
 use crate::dressing::dress;
@@ -6,8 +6,9 @@ use crate::node::{self, Running};
 use crate::programme::put_beside;
 use crate::sale::{OnSale, put_on_sale};
 use crate::security::Security;
-use crate::{asked_to_stop, gateway, open_files, payments};
+use crate::{asked_to_stop, gateway, open_files, payments, relay, security};
 use anyhow::Context;
+use futures::FutureExt;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -18,7 +19,7 @@ use std::time::{Duration, Instant};
 use tokio::net::TcpListener;
 use vestibule_client::{Client, Settings, Token, entropy_seed};
 use vestibule_engine::Timestamp;
-use vestibule_gateway::{Gateway, GatewayConfig, GatewayError, serve};
+use vestibule_gateway::{Gateway, GatewayConfig, GatewayError, Mailbox, OwnHosts, serve};
 use vestibule_raft::node::NodeConfig;
 use vestibule_raft::seams::ProcessMemory;
 use vestibule_raft::seams::{Clock, SystemClock};
@@ -46,6 +47,10 @@ struct Remembered {
 
 pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     let accounts = payments::accounts(&args.accounts)?;
+    let is_private = gateway::is_private(args.http, &args.public_url);
+    // It has everybody's tickets, so other machines must not reach it.
+    let mailbox = (!args.relay.settings()?.has_mail() && is_private).then(Arc::<Mailbox>::default);
+    let hosts = OwnHosts(["127.0.0.1", "localhost"].into_iter().filter(|_| is_private).map(str::to_owned).collect());
     let temporary;
     let root: &Path = if args.ephemeral {
         temporary = tempfile::tempdir().context("cannot make a temporary directory")?;
@@ -73,6 +78,11 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     // Its requests are not limited by address: a whole crowd may come from this machine.
     let gateway = gateway::connect(config, &nodes_at)?.with_sandbox(accounts)?;
     let gateway = gateway::found_at(gateway, &args.public_url, http.local_addr()?)?.with_drand(&[])?;
+    let gateway = mailbox.iter().cloned().fold(gateway.with_webhook_hosts(hosts.clone()), Gateway::with_mailbox);
+    let (origin, has_mailbox) = (args.public_url.given.as_ref().unwrap_or(&url), mailbox.is_some());
+    let relay = relay::Running::new(security::cluster(&nodes_at)?, origin, &args.relay, hosts, mailbox)?;
+    let (stop_relay, relay_stopped) = tokio::sync::oneshot::channel::<()>();
+    let relaying = tokio::spawn(Arc::clone(&relay).run(relay_stopped.map(drop)));
     let (stop, stopped) = tokio::sync::oneshot::channel::<()>();
     let serving = tokio::spawn(serve(http, gateway.clone(), async {
         // An error means that the sender is gone, which also ends the demo.
@@ -87,8 +97,13 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
             tracing::warn!(%error, "the shows of the demo have no pictures");
         }
     }
+    // Pages promise mail only once the relay has its sinks.
+    let deadline = Instant::now() + SIGN_IN_TIMEOUT;
+    while !relay.relay.is_ready().await && Instant::now() < deadline {
+        tokio::time::sleep(Duration::from_millis(100)).await;
+    }
     let asked_to_stop = asked_to_stop()?;
-    announce(&args, &url, &token, &remembered, on_sale.as_ref(), sign_in.as_ref(), root)?;
+    announce(&args, (&url, has_mailbox), &token, &remembered, on_sale.as_ref(), sign_in.as_ref(), root)?;
     if args.open
         && let Err(error) = open::that_detached(&url)
     {
@@ -107,8 +122,9 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     if !args.json {
         eprintln!("Stopping.");
     }
-    drop(stop);
+    drop((stop, stop_relay));
     serving.await?;
+    relaying.await?;
     for stopped in futures::future::join_all(nodes.iter().map(|running| running.node.shutdown())).await {
         stopped?;
     }
@@ -233,7 +249,7 @@ async fn sign_in_links(gateway: &Gateway) -> Option<SignIn> {
 
 fn announce(
     args: &DemoArgs,
-    url: &str,
+    (url, has_mailbox): (&str, bool),
     token: &str,
     remembered: &Remembered,
     on_sale: Option<&OnSale>,
@@ -279,13 +295,15 @@ Look after the nodes, with another:
         ),
         None => String::new(),
     };
+    let mail =
+        if has_mailbox { format!("Every email that it would send is at {url}/mailbox.\n") } else { String::new() };
     println!(
         "Buy a ticket in your browser:
 
   {url}/
 
 {what}
-{run}It runs on {} nodes with {} groups and one gateway; Ctrl-C stops it.
+{mail}{run}It runs on {} nodes with {} groups, a gateway and a relay; Ctrl-C stops it.
 
   showtime   {showtime}
   organiser  {token}

@@ -10,7 +10,7 @@ use tokio::net::{TcpListener, TcpSocket};
 use vestibule_cluster::GrpcCluster;
 use vestibule_cluster::admin::Admin;
 use vestibule_gateway::{Gateway, GatewayConfig, NoPayments, serve};
-use vestibule_raft::seams::{IdSource, SystemClock, SystemIds};
+use vestibule_raft::seams::{IdSource, SystemClock, SystemIds, is_loopback};
 
 /// A gateway to the cluster of `nodes`, which takes no money yet. Operators can view the cluster there.
 pub(crate) fn connect(config: GatewayConfig, nodes: &Nodes) -> anyhow::Result<Gateway> {
@@ -46,6 +46,13 @@ pub(crate) fn found_at(gateway: Gateway, url: &PublicUrl, listens: SocketAddr) -
         return Ok(gateway.listening_at(&format!("http://{}", SocketAddr::new(host, listens.port())))?);
     };
     Ok(gateway.with_public_url(url)?)
+}
+
+/// Whether only this machine reaches a gateway that listens here and has this public address.
+pub(crate) fn is_private(listens: SocketAddr, url: &PublicUrl) -> bool {
+    let host = |url: &String| url.parse::<axum::http::Uri>().ok().and_then(|url| url.host().map(str::to_owned));
+    let is_local = |url| host(url).is_some_and(|host| is_loopback(&format!("{host}:0")));
+    listens.ip().is_loopback() && url.given.as_ref().is_none_or(is_local)
 }
 
 /// Applies the options for streams and for the requests of each address.
@@ -96,6 +103,7 @@ pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
     cluster.shuffle(SystemIds.draw() as u64);
     let gateway = connect_by(cluster, config, &args.nodes, &args.admin)?;
     let gateway = for_crowds(payments::give(gateway, accounts, &args)?, &args.crowd)?;
+    let gateway = gateway.with_webhook_hosts(args.hosts.own());
     let asked_to_stop = asked_to_stop()?;
     let listener = listen(args.http)?;
     let gateway = found_at(gateway, &args.public_url, listener.local_addr()?)?.with_drand(&args.drand_urls)?;

@@ -1,7 +1,7 @@
 //! The binary: reads the command line, and wires the crates together.
 //!
 //! - [`cli`]: the command line.
-//! - [`demo`]: a whole cluster in this process; [`programme`]: its additional shows. [`node`], [`gateway`]: the parts
+//! - [`demo`]: a whole cluster in this process; [`programme`]: its additional shows. [`node`], [`gateway`], [`relay`]: the parts
 //!   of a cluster as separate processes.
 //! - [`metrics`]: metrics and health checks of a node.
 //! - [`sale`]: puts a showtime on sale through a gateway. [`plan`]: venue plans. [`draw`]: checks how a line was drawn.
@@ -33,6 +33,7 @@ mod payments;
 mod plan;
 mod programme;
 mod recover;
+mod relay;
 mod sale;
 mod security;
 mod verify;
@@ -86,6 +87,7 @@ async fn run(command: Command) -> anyhow::Result<ExitCode> {
         Command::Demo(args) => demo::run(args).await,
         Command::Node(args) => node::run(args).await,
         Command::Gateway(args) => gateway::run(args).await,
+        Command::Relay(args) => relay::run(args).await,
         Command::Rush { crowd, absences, redirects } => {
             let redirects = redirects.redirects().map_err(anyhow::Error::msg)?;
             let report = crowd.execute_with_redirects(absences.absences(), redirects).await;

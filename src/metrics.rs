@@ -1,4 +1,4 @@
-//! HTTP for monitoring a node: `GET /metrics`, `/health/live` and `/health/ready`.
+//! HTTP for monitoring a node or a relay: `GET /metrics`, `/health/live` and `/health/ready`.
 
 use anyhow::{Context, ensure};
 use axum::Router;
@@ -25,32 +25,34 @@ pub(crate) type Figures = Arc<OnceLock<NodeMetrics>>;
 
 /// Serves the metrics of a node until the process ends. They contain nothing about buyers.
 pub(crate) async fn serve(listener: TcpListener, metrics: Figures) {
-    if let Err(error) = axum::serve(listener, router(metrics)).await {
+    let router = Router::new().route("/metrics", get(figures)).route("/health/ready", get(ready));
+    serve_router(listener, router.with_state(metrics)).await;
+}
+
+/// Serves these routes, and `/health/live` beside them.
+pub(crate) async fn serve_router(listener: TcpListener, router: Router) {
+    let live = get(|| async { json(StatusCode::OK, &serde_json::json!({ "status": "live" })) });
+    if let Err(error) = axum::serve(listener, router.route("/health/live", live)).await {
         tracing::error!(%error, "the metrics are not served any more");
     }
 }
 
-fn router(metrics: Figures) -> Router {
-    Router::new()
-        .route("/metrics", get(figures))
-        .route("/health/live", get(|| async { json(StatusCode::OK, &serde_json::json!({ "status": "live" })) }))
-        .route("/health/ready", get(ready))
-        .with_state(metrics)
+async fn figures(State(metrics): State<Figures>) -> Response {
+    metrics.get().map_or_else(|| not_ready(OPENS), |metrics| open_metrics(metrics.render()))
 }
 
-async fn figures(State(metrics): State<Figures>) -> Response {
-    let Some(metrics) = metrics.get() else { return not_ready(OPENS) };
-    let kind = "application/openmetrics-text; version=1.0.0; charset=utf-8";
-    ([(header::CONTENT_TYPE, kind)], metrics.render()).into_response()
+pub(crate) fn open_metrics(text: String) -> Response {
+    ([(header::CONTENT_TYPE, "application/openmetrics-text; version=1.0.0; charset=utf-8")], text).into_response()
 }
 
 /// A node is ready if it can answer for every group of which it has a replica, or name the leader.
 async fn ready(State(metrics): State<Figures>) -> Response {
-    let Some(metrics) = metrics.get() else { return not_ready(OPENS) };
-    match metrics.not_ready() {
-        None => json(StatusCode::OK, &serde_json::json!({ "status": "ready" })),
-        Some(reason) => not_ready(&reason),
-    }
+    metrics.get().map_or_else(|| not_ready(OPENS), |metrics| readiness(metrics.not_ready().as_deref()))
+}
+
+/// The answer of a process that is ready, or for this reason is not.
+pub(crate) fn readiness(not_yet: Option<&str>) -> Response {
+    not_yet.map_or_else(|| json(StatusCode::OK, &serde_json::json!({ "status": "ready" })), not_ready)
 }
 
 fn not_ready(reason: &str) -> Response {

@@ -1,14 +1,13 @@
 //! Who takes the money at a gateway: the accounts of a settings file, the sandbox, or nobody.
 
 use crate::cli::{GatewayArgs, PaymentsFile};
+use crate::gateway::is_private;
 use anyhow::Context;
-use axum::http::Uri;
 use std::io::Read;
 use std::sync::Arc;
 use vestibule_gateway::Gateway;
 use vestibule_outbound::Outbound;
 use vestibule_payments::{Accounts, Transport, settings};
-use vestibule_raft::seams::is_loopback;
 
 /// The longest settings file, in bytes: thousands of accounts.
 const FILE_LEN_MAX: u64 = 1 << 20;
@@ -28,10 +27,7 @@ pub(crate) fn accounts(file: &PaymentsFile) -> anyhow::Result<Accounts> {
 /// The sandbox gives seats away for nothing. So it must be asked for if other machines can reach the gateway, or if the
 /// gateway has real accounts.
 fn has_sandbox(args: &GatewayArgs) -> bool {
-    let host = |url: &String| url.parse::<Uri>().ok().and_then(|url| url.host().map(str::to_owned));
-    let is_local = |url| host(url).is_some_and(|host| is_loopback(&format!("{host}:0")));
-    let is_private = args.http.ip().is_loopback() && args.public_url.given.as_ref().is_none_or(is_local);
-    args.sandbox_payments || is_private && args.accounts.payments.is_none()
+    args.sandbox_payments || is_private(args.http, &args.public_url) && args.accounts.payments.is_none()
 }
 
 /// Gives a gateway these accounts, and the sandbox if it may have it.

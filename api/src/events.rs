@@ -12,6 +12,40 @@ use vestibule_engine::{
     Event, EventRecord, HoldId, Money, OrderId, PaymentId, Places, SeatId, SeatIndex, SeatMap, Sequence, UserId,
 };
 
+/// The types of the events that a house is told.
+pub const EVENT_TYPES: [&str; 27] = [
+    "inventory.hold.created",
+    "inventory.hold.changed",
+    "inventory.hold.released",
+    "inventory.hold.expired",
+    "inventory.seats.purchased",
+    "inventory.seats.blocked",
+    "inventory.seats.released",
+    "orders.created",
+    "orders.completed",
+    "orders.canceled",
+    "orders.expired",
+    "payments.succeeded",
+    "payments.failed",
+    "payments.refunded",
+    "queue.opened",
+    "queue.paused",
+    "queue.resumed",
+    "queue.closed",
+    "queue.draw.published",
+    "queue.admitted",
+    "showtimes.canceled",
+    "showtimes.start.changed",
+    "showtimes.reminder.due",
+    "waitlist.joined",
+    "waitlist.offered",
+    "waitlist.accepted",
+    "waitlist.expired",
+];
+
+/// The type of the event with which an endpoint for webhooks is tried.
+pub const TRIAL_TYPE: &str = "webhooks.test";
+
 /// Who reads an event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Audience {
@@ -36,6 +70,24 @@ pub struct EventEnvelope<'a> {
     data: Data<'a>,
 }
 
+/// The same as a CloudEvent of version 1.0.
+#[derive(Debug, Serialize)]
+pub struct CloudEvent<'a> {
+    specversion: &'static str,
+    id: String,
+    source: &'a str,
+    r#type: String,
+    time: Time,
+    datacontenttype: &'static str,
+    /// The showtime.
+    partitionkey: String,
+    /// Padded, since the extension of this name compares texts.
+    sequence: String,
+    organisation: String,
+    chain: String,
+    data: Data<'a>,
+}
+
 /// The facts of an event. Those that it does not have are left out.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -50,6 +102,8 @@ struct Data<'a> {
     removed: Option<Named<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     expires_at: Option<Time>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    starts_at: Option<Time>,
     #[serde(flatten)]
     line: Option<Line>,
 }
@@ -138,6 +192,28 @@ impl<'a> EventEnvelope<'a> {
             data,
         })
     }
+
+    /// The same under another id.
+    pub fn with_id(self, id: &str) -> Self {
+        Self { id: id.to_owned(), ..self }
+    }
+
+    /// As a CloudEvent. `source` is the public address of its showtime, and `prefix` a reversed domain.
+    pub fn in_cloud(self, source: &'a str, prefix: &str, house: vestibule_engine::OrganisationId) -> CloudEvent<'a> {
+        CloudEvent {
+            specversion: "1.0",
+            id: self.id,
+            source,
+            r#type: format!("{prefix}.{}", self.r#type),
+            time: self.at,
+            datacontenttype: "application/json",
+            partitionkey: self.showtime_id,
+            sequence: format!("{:020}", self.sequence),
+            organisation: house.to_string(),
+            chain: self.chain,
+            data: self.data,
+        }
+    }
 }
 
 /// Whether an event is about seats or the line.
@@ -181,6 +257,10 @@ fn data<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> Option<Dat
         | Event::PaymentFailed { order, payment, amount }
         | Event::PaymentRefunded { order, refund: payment, amount } => {
             about(Whose::payment(*order, *payment, *amount), None)
+        }
+        Event::ShowtimeCanceled { reason } => about(because(reason), None),
+        Event::StartChanged { starts_at, .. } | Event::ReminderDue { starts_at } => {
+            Data { starts_at: Some(Time(*starts_at)), ..Data::default() }
         }
         Event::QueueOpened | Event::QueuePaused | Event::QueueResumed | Event::QueueClosed => Data::default(),
         Event::QueueAdmitted { from, to, .. } => {

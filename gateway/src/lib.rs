@@ -11,7 +11,7 @@
 //! ```
 //!
 //! [`Gateway`], [`GatewayConfig`] and [`serve`] are all that the outside uses. The JSON itself stands in `vestibule-api`,
-//! `vestibule-web` renders the pages, and `vestibule-payments` has those who take money.
+//! `vestibule-web` renders the pages, `vestibule-payments` has those who take money, and `vestibule-letters` makes passes and mails.
 //!
 //! The modules, from the ground up. Each uses only those before it, and none before `http` knows HTTP; a test checks both.
 //!
@@ -29,7 +29,6 @@ mod http;
 mod live;
 mod mirror;
 mod pages;
-mod passes;
 mod presence;
 mod routes;
 mod tokens;
@@ -38,4 +37,5 @@ pub use front::{Gateway, GatewayError, OrganizerToken, rights, serve};
 pub use ground::config::{GatewayConfig, HeavyWork};
 pub use routes::openapi;
 pub use vestibule_api::rights::{Right, Who};
+pub use vestibule_letters::{Mailbox, OwnHosts};
 pub use vestibule_payments::direct::{Charge, ChargeError, NoPayments, PaymentProvider, Refund, RefundError, Sandbox};

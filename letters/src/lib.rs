@@ -1,1 +1,58 @@
-//! What buyers are sent: passes, links, files and mails, made from what the cluster knows.
+//! What leaves the house, made from what the cluster knows: passes, links, files and mails, and the endpoints of houses. Gateways
+//! show it and relays send it, so both have it from here.
+//!
+//! ```text
+//!   cluster ──▶ Reader ──▶ Writer ──▶ Facts ──▶ Letter        text and HTML, by `vestibule-web`
+//!                                        └────▶ File          PDF and calendar, by `vestibule-paper`
+//! ```
+//!
+//! In reading order:
+//!
+//! - [`passes`]: the codes with which buyers enter. [`links`]: the codes that open their tickets. [`seats`]: their names.
+//! - `house`, with `wording` and `endpoint`: what a house has set up.
+//! - `reader`, with `cache`: what many letters share. `facts`: what one says. `files`, `letter`: made of that.
+//! - `writer`: which event calls for which mail. `mailbox`: keeps them, for the demo.
+
+#![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
+
+mod cache;
+mod endpoint;
+mod error;
+mod facts;
+mod files;
+mod house;
+mod letter;
+pub mod links;
+mod mailbox;
+pub mod passes;
+mod reader;
+pub mod seats;
+mod wording;
+mod writer;
+
+pub use endpoint::{ENDPOINTS_MAX, Endpoint, Off, OwnHosts, SECRET_OVERLAP, endpoint_name, endpoint_named, is_of_type};
+pub use error::LetterError;
+pub use facts::Facts;
+pub use files::File;
+pub use house::{House, USUAL_COLOUR, colour_named, colour_text};
+pub use letter::Letter;
+pub use mailbox::{MAILBOX_LEN_MAX, Mailbox};
+pub use reader::{Reader, Stage};
+pub use wording::{Kind, PLACEHOLDERS, Wording, fill, unknown_placeholder};
+pub use writer::{Turn, Writer};
+
+/// The names of the sinks by which a gateway knows what relays send.
+pub mod sinks {
+    /// Tickets, transfers, refunds, and mail to houses.
+    pub const MAIL: &str = "mail";
+    /// Moves, cancellations, reminders and messages.
+    pub const MAIL_NEWS: &str = "mail:news";
+    /// "Your turn" by mail.
+    pub const MAIL_TURNS: &str = "mail:turns";
+    /// "Your turn" by SMS.
+    pub const SMS: &str = "sms";
+    /// "Your turn" by push.
+    pub const PUSH: &str = "push";
+    /// The endpoints of all houses.
+    pub const WEBHOOKS: &str = "webhooks";
+}

@@ -55,6 +55,11 @@ impl Address {
         }
         Ok(Self { uri, is_trusted: false })
     }
+
+    /// Its host, as it was written.
+    pub fn host(&self) -> &str {
+        self.uri.host().unwrap_or_default()
+    }
 }
 
 impl fmt::Display for Address {

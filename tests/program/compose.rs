@@ -218,7 +218,7 @@ fn containers_are_replaced_one_by_one_and_only_while_all_is_well() {
     let (asked, is_done) = replace("nothing");
     assert_eq!(
         asked.join(" "),
-        "build --wait node-1 --wait node-2 --wait node-3 --wait gateway-1 gateway-2 certs-renewal"
+        "build --wait node-1 --wait node-2 --wait node-3 --wait gateway-1 gateway-2 relay certs-renewal"
     );
     assert!(is_done && help(&["ctl".to_owned(), "status".to_owned()]).contains("--wait"));
     let (asked, is_done) = replace("node-2");

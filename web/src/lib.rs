@@ -12,7 +12,7 @@
 //! - [`views`]: what each page shows, as plain data.
 //! - `render`: the template of each view, and the functions that templates can call.
 //! - `texts`: the texts of a language; `phrases`: translates English messages of other crates. `formats`, `times`:
-//!   numbers, money and times as a language writes them. `codes`: QR codes.
+//!   numbers, money and times as a language writes them. `codes`: QR codes. [`Words`]: the same as plain text, for mails.
 //! - [`Asset`]: the style sheet, the icon and the scripts. Their addresses change with their content.
 //!
 //! `cargo run -p vestibule-web --example gallery` shows every page in every state.
@@ -26,13 +26,16 @@ mod render;
 mod texts;
 mod times;
 pub mod views;
+mod words;
 
 pub use assets::{Asset, asset, asset_paths, assets_url};
 pub use codes::qr_svg;
 pub use formats::minor_digits;
+pub use render::letter::render_letter;
 pub use render::turns::render_turns;
 pub use render::{CONTENT_SECURITY_POLICY, RenderError, render, render_with, word};
 pub use views::{Frame, Language, View};
+pub use words::Words;
 
 #[cfg(test)]
 extern crate self as vestibule_web;

@@ -1,6 +1,7 @@
 //! The template of each view, and the functions that templates can call.
 
 mod about;
+pub(crate) mod letter;
 mod seats;
 pub(crate) mod turns;
 
@@ -25,7 +26,7 @@ use std::{
 /// The `Content-Security-Policy` of all pages: only our own files, no inline scripts or styles, and no framing by other
 /// sites.
 pub const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; \
-     connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
+     connect-src 'self'; frame-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
 /// A page could not be rendered. That is a bug of ours, never the visitor's fault.
 #[derive(Debug, Clone, thiserror::Error)]
@@ -96,6 +97,7 @@ fn template(view: &View, details: &Details) -> &'static str {
         View::Money(_) => "house/money/books.html",
         View::Statement(_) => "house/money/statement.html",
         View::Payout(_) => "house/money/payout.html",
+        View::Post(page) => page.template(),
         View::Planner(planner) => match planner.now {
             PlanStep::Show(_) => "house/plan/show.html",
             PlanStep::House(_) => "house/plan/house.html",
@@ -179,6 +181,7 @@ fn data(view: &View) -> Value {
         View::Money(view) => Serde(view).into(),
         View::Statement(view) => Serde(view).into(),
         View::Payout(view) => Serde(view).into(),
+        View::Post(view) => Serde(view).into(),
     }
 }
 

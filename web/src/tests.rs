@@ -49,6 +49,8 @@ fn every_text_is_used_and_every_language_has_it() {
     seen.extend(["report-payment", "report-on-its-way", "report-refund", "report-sales"].map(str::to_owned));
     seen.extend(["guests-last-name", "guests-wheelchairs", "figures-time", "figures-in-minutes"].map(str::to_owned));
     seen.extend(["money-time", "money-show", "money-reference", "money-id"].map(str::to_owned));
+    // Mails are put together, and tested, in `vestibule-letters`.
+    seen.extend(english.iter().filter(|id| id.starts_with("letter-")).cloned());
     assert_eq!(seen.difference(&english).collect::<Vec<_>>(), Vec::<&String>::new(), "used, but missing");
     assert_eq!(english.difference(&seen).collect::<Vec<_>>(), Vec::<&String>::new(), "exists, but is never used");
     assert_eq!(english.symmetric_difference(&Texts::ids(Language::German)).collect::<Vec<_>>(), Vec::<&String>::new());
@@ -279,9 +281,32 @@ fn with_texts(mut view: View, text: &str) -> View {
             }
         }
         View::Payout(payout) => payout.rows.iter_mut().for_each(|row| row.label = other()),
+        View::Post(page) => post_with_texts(page, text),
         View::SignIn(_) | View::Problem(_) | View::PaidElsewhere(_) => {}
     }
     view
+}
+
+fn post_with_texts(page: &mut crate::views::PostPage, text: &str) {
+    use crate::views::PostPage::{Contact, Deliveries, Endpoint, Endpoints, Mailbox, Mails, Messages, Wording};
+    let mut texts: Vec<&mut String> = Vec::new();
+    match page {
+        Contact { forms, .. } => texts.extend(forms.values.values_mut().chain(forms.saved.values_mut())),
+        Mails { forms, .. } | Wording { forms, .. } => texts.extend(forms.values.values_mut()),
+        Messages { forms, sent, .. } => {
+            texts.extend(forms.values.values_mut().chain(sent.iter_mut().flat_map(|sent| [&mut sent.1, &mut sent.2])));
+        }
+        Endpoints { endpoints, .. } => texts.extend(endpoints.iter_mut().map(|endpoint| &mut endpoint.url)),
+        Endpoint { endpoint, log, .. } => {
+            texts.extend(log.iter_mut().map(|row| &mut row.said).chain([&mut endpoint.url]))
+        }
+        Deliveries { lanes, .. } => texts.extend(lanes.iter_mut().map(|lane| &mut lane.why)),
+        Mailbox { mails, open } => {
+            let all = mails.iter_mut().chain(open.iter_mut().map(|open| &mut open.0));
+            texts.extend(all.flat_map(|mail| [&mut mail.from, &mut mail.to, &mut mail.subject]));
+        }
+    }
+    texts.into_iter().for_each(|known| text.clone_into(known));
 }
 
 fn details_with_texts(mut details: crate::views::Details, text: &str) -> crate::views::Details {

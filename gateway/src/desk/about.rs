@@ -14,7 +14,7 @@ use bytes::Bytes;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     ChangeProfile, DescribeVenue, DirectoryCommand, EventId, GroupId, OrganisationId, PROFILE_TEXT_LEN_MAX, Picture,
-    Profile, ProfileOf, PutPicture, Refusal, ShardCommand, UpdateVenue, UserId, VenueId,
+    Profile, ProfileOf, PutPicture, ShardCommand, UpdateVenue, UserId, VenueId,
 };
 use vestibule_payments::bank::payee;
 
@@ -187,8 +187,7 @@ impl Desk {
         };
         let before = self.picture_name(event.id).await?;
         // All pictures of a house lie in one group, which keeps its quota. One that is replaced stays where it was.
-        let groups = u64::from(self.mirror.group_count().await?);
-        let of_house = GroupId(event.house.0.checked_rem(groups).ok_or(Refusal::NoGroups)? as u32 + 1);
+        let of_house = self.group_of_house(event.house).await?;
         let group = before.map_or(of_house, |name| name.group);
         let name = picture.as_ref().map(|picture| PictureName::of(group, picture).to_string());
         self.store_picture(event, group, key, picture).await?;

@@ -44,7 +44,7 @@ impl Desk {
     }
 
     /// The sales that one has replaced, and those that they have, the oldest first. Their tickets are for the same show.
-    async fn earlier_sales(&self, id: ShowtimeId) -> Result<Vec<Arc<Showtime>>, Fault> {
+    pub(super) async fn earlier_sales(&self, id: ShowtimeId) -> Result<Vec<Arc<Showtime>>, Fault> {
         let (mut found, mut open) = (Vec::new(), vec![id]);
         while let Some(id) = open.pop() {
             for old in self.cluster.succession(id).await?.0 {

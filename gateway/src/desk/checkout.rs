@@ -14,6 +14,7 @@ use vestibule_cluster::{Applied, CallError};
 use vestibule_engine::{
     HoldId, OrderState, PaymentOutcome, PlaceNamedOrder, PlaceOrder, Refusal, RequestId, ShardCommand,
 };
+use vestibule_web::Language;
 
 impl Desk {
     /// Makes an order from a hold. If it costs nothing, it is paid at once, without a card.
@@ -22,6 +23,7 @@ impl Desk {
         caller: Caller,
         hold: HoldId,
         (email, name): (&str, Option<&str>),
+        language: Language,
         key: &IdempotencyKey,
     ) -> Result<Done<OrderHere>, Fault> {
         key.required()?;
@@ -35,6 +37,7 @@ impl Desk {
         if !caller.opens(order.showtime) {
             return Err(no_such_hold());
         }
+        self.note_language(order.order, language).await?;
         if order.state != OrderState::PendingPayment || order.total.amount > 0 {
             return Ok(Done { value: self.here(order, name).await?, replayed, index });
         }

@@ -4,14 +4,14 @@
 //! value or the [`Fault`](crate::ground::fault::Fault) that it gets. The gateway's own rules stand here once: who may do it,
 //! which group is asked, what is cached. Nothing here knows HTTP: tokens and cookies are made by the face that needs them.
 //!
-//! `state`: the desk itself, with its `standings`, `due_groups`, `provider_state` and `operators`. `done`: the result of a change.
+//! `state`: the desk itself, with its `standings`, `due_groups`, `provider_state`, `post_state` and `operators`. `done`: the result of a change.
 //!
 //! | For | Modules |
 //! |---|---|
-//! | buyers, in the order in which they meet them | `catalogue`, `line`, `draw`, `standing`, `channels`, `accessible`, `holds`, `checkout`, `addresses`, `payments`, `redirects`, `sandbox`, `transfers`, `orders`, `pass_keys`, `short_links` |
+//! | buyers, in the order in which they meet them | `catalogue`, `line`, `contacts`, `draw`, `standing`, `channels`, `accessible`, `holds`, `checkout`, `addresses`, `payments`, `redirects`, `sandbox`, `transfers`, `orders`, `pass_keys`, `short_links`, `papers` |
 //! | organisers who prepare a sale | `sign_in`, `venues`, `events`, `outline`, `drafts`, `overlap`, `selling` |
-//! | organisers while it sells | `steering`, `settings`, `amend`, `about`, `kept_back`, `areas`, `seat_words`, `box_office`, `refunds`, `sales`, `last_names`, `movements`, `demand`, `statements`, `ledger` |
-//! | operators | `cluster`, `reach` |
+//! | organisers while it sells | `steering`, `settings`, `amend`, `about`, `kept_back`, `areas`, `seat_words`, `box_office`, `refunds`, `sales`, `last_names`, `movements`, `demand`, `statements`, `ledger`, `mails`, `webhooks` |
+//! | operators | `cluster`, `reach`, `dead_letters` |
 //! | nobody who waits | `notices`, calls to `providers`, `reconciler` with its `schedule`, `polling` and `paying_back`; `presence`, `beacons` |
 
 mod about;
@@ -25,6 +25,8 @@ mod catalogue;
 mod channels;
 mod checkout;
 mod cluster;
+mod contacts;
+mod dead_letters;
 mod demand;
 mod done;
 mod drafts;
@@ -36,16 +38,19 @@ mod kept_back;
 mod last_names;
 mod ledger;
 mod line;
+mod mails;
 mod movements;
 mod notices;
 mod operators;
 mod orders;
 mod outline;
 mod overlap;
+mod papers;
 mod pass_keys;
 mod paying_back;
 mod payments;
 mod polling;
+mod post_state;
 mod presence;
 mod provider_state;
 mod providers;
@@ -68,6 +73,7 @@ mod statements;
 mod steering;
 mod transfers;
 mod venues;
+mod webhooks;
 
 pub(crate) use about::{Kind, OF_BANK, OF_EVENT, OF_SELLER, OF_VENUE, PICTURE, VenueChange};
 pub(crate) use amend::NewStart;
@@ -75,6 +81,8 @@ pub(crate) use areas::AreaNow;
 pub(crate) use beacons::bring_rounds;
 pub(crate) use box_office::{OrderSearch, order_named};
 pub(crate) use channels::{Channel, MadeCode};
+pub(crate) use contacts::Ways;
+pub(crate) use dead_letters::{DeadLetters, LaneName};
 pub(crate) use demand::{COMPARED_MAX, ShowDemand};
 pub(crate) use done::Done;
 pub(crate) use drafts::{Answers, Draft, DraftChange};
@@ -85,11 +93,13 @@ pub(crate) use kept_back::BlocksChanged;
 pub(crate) use last_names::last_name;
 pub(crate) use ledger::{Ledger, Payout, Span, kind_of, reference_of, way_of};
 pub(crate) use line::Queued;
+pub(crate) use mails::checked_wording;
 pub(crate) use movements::{Movements, Sums};
 pub(crate) use operators::ClusterOverview;
 pub(crate) use orders::OrderHere;
 pub(crate) use outline::{Gap, Outline, good_sale};
 pub(crate) use overlap::Named;
+pub(crate) use papers::Paper;
 pub(crate) use paying_back::Repayment;
 pub(crate) use payments::Paid;
 pub(crate) use reach::watch_clock;
@@ -106,3 +116,4 @@ pub(crate) use statements::Booking;
 pub(crate) use steering::Steering;
 pub(crate) use transfers::{Instructions, Moved, OrderMoney};
 pub(crate) use venues::{NewVenue, VenueFile, text_of, understand};
+pub(crate) use webhooks::{EndpointChange, Logged};

@@ -5,10 +5,10 @@ use super::state::Desk;
 use crate::ground::fault::{Fault, no_such_order};
 use crate::ground::idempotency::IdempotencyKey;
 use crate::mirror::{Fact, Showtime};
-use crate::passes::Pass;
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_engine::{BoughtView, CancelOrder, OrderId, OrderView, Outcome, Places, ShardCommand, ShowtimeId};
+use vestibule_letters::passes::Pass;
 
 /// An order, with the showtime that names its seats and prices.
 pub(crate) struct OrderHere {

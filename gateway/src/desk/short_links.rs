@@ -5,11 +5,12 @@ use super::orders::OrderHere;
 use super::state::Desk;
 use crate::ground::fault::{Fault, no_such_order};
 use crate::ground::idempotency::IdempotencyKey;
-use crate::passes::Pass;
-use crate::tokens::{Caller, LinkKey};
+use crate::tokens::Caller;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_engine::{BoughtView, OrderId, Outcome, RenewLink, ShardCommand};
+use vestibule_letters::links::LinkKey;
+use vestibule_letters::passes::Pass;
 
 /// How long the key is kept. It changes only if a cluster is restored to a time before it had one.
 const KEY_AGE_MAX: Duration = Duration::from_secs(60);

@@ -2,6 +2,7 @@
 
 use super::due_groups::DueGroups;
 use super::operators::Operators;
+use super::post_state::Post;
 use super::provider_state::Providers;
 use super::standings::Standings;
 use crate::ground::blocking::Heavy;
@@ -13,7 +14,7 @@ use crate::ground::site::Site;
 use crate::ground::streams::Streams;
 use crate::mirror::{Catalogue, Glances, Mirror, Pictures, Playbill, PreparedPages};
 use crate::presence::Presence;
-use crate::tokens::{LinkKey, Tokens};
+use crate::tokens::Tokens;
 use parking_lot::RwLock;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
@@ -21,6 +22,7 @@ use tokio::time::Instant;
 use vestibule_cluster::admin::Admin;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{Cluster, ClusterCalls};
+use vestibule_letters::links::LinkKey;
 
 /// How many payments are followed up at once after their requests have ended.
 const RETRIES_MAX: usize = 1_024;
@@ -55,6 +57,7 @@ pub(crate) struct Desk {
     /// Limits the payments that are followed up at once.
     pub(super) retries: Arc<Semaphore>,
     pub(super) providers: Providers,
+    pub(crate) post: Post,
     pub(super) due_groups: DueGroups,
     /// How operators reach the nodes, if that is set.
     pub(super) operators: RwLock<Option<Arc<Operators>>>,
@@ -75,10 +78,11 @@ impl Desk {
         let cluster =
             ClusterCalls::new(cluster, Arc::new(metrics.clone()), config.write_patience, config.read_patience);
         let heavy = Heavy::new(config.heavy_work);
-        let file_work = Heavy::new(match config.heavy_work {
+        let one_at_a_time = match config.heavy_work {
             HeavyWork::Pool(_) => HeavyWork::Pool(1),
             HeavyWork::Inline => HeavyWork::Inline,
-        });
+        };
+        let file_work = Heavy::new(one_at_a_time);
         let tokens =
             Tokens::new(cluster.clone(), Arc::clone(&clock), Arc::clone(&ids), Arc::clone(&config), heavy.clone());
         Self {
@@ -89,6 +93,7 @@ impl Desk {
             streams: Streams::new(&config, metrics.clone()),
             returns: Returns::default(),
             catalogue: Catalogue::new(cluster.clone()),
+            post: Post::new(cluster.clone(), Arc::clone(&clock), Arc::clone(&ids), Heavy::new(one_at_a_time)),
             playbill: Playbill::default(),
             glances: Glances::default(),
             pictures: Pictures::default(),

@@ -118,6 +118,12 @@ pub(crate) enum Fault {
     #[error("{successor} has taken the place of this showtime, and sells its seats")]
     Replaced { successor: ShowtimeId },
 
+    /// No relay has ever sent this for the cluster.
+    #[error("{0} is not set up here: the operator has to start a relay that sends it")]
+    NotRelayed(&'static str),
+    #[error("there is no such endpoint")]
+    NoSuchEndpoint,
+
     // What operators ask of the nodes.
     #[error("this gateway is not configured to manage the cluster")]
     NoWayToNodes,
@@ -238,6 +244,8 @@ impl Fault {
             Self::VenueTaken(_) => Code::VenueTaken,
             Self::SoldBefore { .. } => Code::SeatsUnavailable,
             Self::Replaced { .. } => Code::Replaced,
+            Self::NotRelayed(_) => Code::NotRelayed,
+            Self::NoSuchEndpoint => Code::NoSuchEndpoint,
             Self::NoWayToNodes => Code::NoWayToNodes,
             Self::UseCommand { .. } | Self::OnlyOperators(_) => Code::OnlyOperators,
             Self::NoSuchNode(_) => Code::NoSuchNode,
@@ -276,6 +284,15 @@ impl From<CallError> for Fault {
             CallError::Bug(what) => Self::internal(what),
             error if code_of_call(&error) == Code::QueueFull => Refusal::QueueFull.into(),
             error => Self::Cluster(error),
+        }
+    }
+}
+
+impl From<vestibule_letters::LetterError> for Fault {
+    fn from(error: vestibule_letters::LetterError) -> Self {
+        match error {
+            vestibule_letters::LetterError::Cluster(error) => error.into(),
+            error => Self::internal(error),
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use super::fault::{Fault, out_of_bounds};
 use vestibule_engine::BUYER_LEN_MAX;
+pub(crate) use vestibule_letters::links::order_number;
 
 /// Refuses control characters in a name or title, and text of which nothing is visible.
 pub(crate) fn check_name(field: &str, text: &str) -> Result<(), Fault> {
@@ -103,11 +104,6 @@ fn is_one_slip(typed: &[u8], right: &[u8]) -> bool {
 /// White space and invisible characters.
 fn is_blank(letter: char) -> bool {
     letter.is_whitespace() || matches!(letter, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}')
-}
-
-/// The number of an order as people say it: its group, and its number there.
-pub(crate) fn order_number(order: vestibule_engine::OrderId) -> String {
-    format!("{}-{:04}", order.group().0, order.counter())
 }
 
 #[cfg(test)]

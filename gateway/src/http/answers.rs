@@ -35,3 +35,16 @@ pub(crate) fn replayed(mut response: Response, replayed: bool) -> Response {
     }
     response
 }
+
+/// A file of a buyer's, to be saved or opened.
+pub(crate) fn download(file: vestibule_letters::File) -> Result<Response, Problem> {
+    let charset = if file.media_type.starts_with("text/") { "; charset=utf-8" } else { "" };
+    let value = |text: String| HeaderValue::try_from(text).map_err(Problem::internal);
+    let headers = [
+        (header::CONTENT_TYPE, value(format!("{}{charset}", file.media_type))?),
+        (header::CONTENT_DISPOSITION, value(format!("attachment; filename=\"{}\"", file.name))?),
+        (header::CACHE_CONTROL, HeaderValue::from_static("no-store")),
+        (header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff")),
+    ];
+    Ok((headers, file.bytes).into_response())
+}

@@ -3,10 +3,12 @@
 pub(crate) mod answers;
 pub(crate) mod asker;
 pub(crate) mod connection;
+pub(crate) mod dead_letters;
 pub(crate) mod etag;
 pub(crate) mod extract;
 pub(crate) mod language;
 pub(crate) mod links;
+pub(crate) mod mail_path;
 pub(crate) mod negotiation;
 pub(crate) mod origin;
 pub(crate) mod overview;

@@ -13,7 +13,8 @@
 //! checkout whose seats are no longer held. `typed`: what was typed there.
 //! `about`: what all of them tell of a show and its seller. `short_link`: tickets, and
 //! `place`: a place opened on another device. `problem`: error pages. `organiser`: pages for the staff of a house.
-//! `cluster`: the page for operators. `api`: the JSON calls, for programmers.
+//! `contact`: how to hear of one's turn. `mailbox`: that of the demo, and `letter_frame`: a mail within a page.
+//! `cluster`, `deliveries`: the pages for operators. `api`: the JSON calls, for programmers.
 
 mod about;
 mod api;
@@ -21,14 +22,18 @@ mod assets;
 mod catalogue;
 mod checkout;
 mod cluster;
+mod contact;
+mod deliveries;
 mod draw;
 mod estimate;
 mod form;
 mod hold_forms;
 mod html;
 mod lapse;
+mod letter_frame;
 mod line;
 mod line_forms;
+mod mailbox;
 mod order_money;
 mod orders;
 mod organiser;
@@ -66,6 +71,8 @@ table! {
     POST "/showtimes/{showtime}/leave" Owner => line_forms::leave;
     POST "/showtimes/{showtime}/stay" Owner => line_forms::stay;
     POST "/showtimes/{showtime}/checkout" Owner => paying::step_aside;
+    GET "/showtimes/{showtime}/contact" Owner => contact::show_page;
+    POST "/showtimes/{showtime}/contact" Owner => contact::save;
     GET "/turns" Anybody => line::show_turns;
     POST "/showtimes/{showtime}/hold" Owner => hold_forms::hold;
     POST "/holds/{hold}/change" Owner => hold_forms::change;
@@ -85,6 +92,10 @@ table! {
     POST "/sandbox/{reference}" Anybody => sandbox::choose;
     GET "/t" Anybody => short_link::typed;
     GET "/t/{code}" Anybody => short_link::open;
+    GET "/t/{code}/{file}" Anybody => short_link::file;
+    GET "/mailbox" Anybody => mailbox::show_newest;
+    GET "/mailbox/{mail}" Anybody => mailbox::show_one;
+    GET "/mailbox/{mail}/{part}" Anybody => mailbox::show_part;
     GET "/tickets" Anybody => tickets::show_all;
     GET "/place/{token}" Anybody => place::show_place;
     POST "/place/{token}" Anybody => place::take;
@@ -118,6 +129,24 @@ table! {
     POST "/organiser/showtimes/{showtime}/about/seller" House => organiser::about::save_seller;
     GET "/cluster" Admin => cluster::show_cluster;
     POST "/cluster" Admin => cluster::change;
+    GET "/cluster/deliveries" Admin => deliveries::show_page;
+    POST "/cluster/deliveries" Admin => deliveries::mend;
+    GET "/organiser/mail" House => organiser::post::mails::list;
+    POST "/organiser/mail" House => organiser::post::mails::save_colour;
+    GET "/organiser/mail/{kind}/{language}" House => organiser::post::mails::show_one;
+    POST "/organiser/mail/{kind}/{language}" House => organiser::post::mails::save;
+    POST "/organiser/mail/{kind}/{language}/test" House => organiser::post::mails::send_trial;
+    GET "/organiser/mail/{kind}/{language}/preview" House => organiser::post::mails::preview;
+    POST "/organiser/mail/{kind}/{language}/preview" House => organiser::post::mails::preview_typed;
+    GET "/organiser/showtimes/{showtime}/messages" House => organiser::post::messages::show_page;
+    POST "/organiser/showtimes/{showtime}/messages" House => organiser::post::messages::send;
+    GET "/organiser/showtimes/{showtime}/messages/preview" House => organiser::post::messages::preview;
+    POST "/organiser/showtimes/{showtime}/messages/preview" House => organiser::post::messages::preview_typed;
+    GET "/organiser/webhooks" House => organiser::post::webhooks::list;
+    POST "/organiser/webhooks" House => organiser::post::webhooks::add;
+    GET "/organiser/webhooks/{endpoint}" House => organiser::post::webhooks::show_one;
+    POST "/organiser/webhooks/{endpoint}" House => organiser::post::webhooks::act;
+    POST "/organiser/orders/{order}/resend" House => organiser::order::resend;
     GET "/organiser/orders" House => organiser::orders::list;
     POST "/organiser/orders/refunds" House => organiser::orders::refund_all;
     GET "/organiser/orders/{order}" House => organiser::order::show_one;

@@ -13,13 +13,13 @@ use crate::http::extract::{Id, Query};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::mirror::{OnTheBill, Showtime};
-use crate::passes::{self, Spot};
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::{
     Money, OrderId, OrderState as State, OrderView, PaymentId, PaymentOutcome, SEAT_COMPANION, SEAT_WHEELCHAIR,
     Timestamp,
 };
+use vestibule_letters::passes::{self, Spot};
 use vestibule_web::View;
 use vestibule_web::views::{
     Awaited, HoldItem, MoneyBack, Notice, Order, OrderState, Pass, PassState, Problem as Shown,
@@ -112,6 +112,7 @@ pub(super) async fn order_page(
     // The status tells whether the show was called off. Without one the tickets are shown all the same.
     let _ = showtime.status().await;
     visit.tell_of(showtime, bill.as_deref());
+    visit.details.relayed = desk.relayed(showtime.group()).await;
     tell_of_tickets(&mut visit, here, bill.as_deref());
     let mut unfinished = None;
     let is_off = showtime.particulars().cancellation.is_some();

@@ -44,7 +44,10 @@ pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
         _ if has_moved => Err(Problem::new(Code::HoldChanged, "the show has another start now")),
         Ok(_) if is_doubtful(&form) => Err(out_of_bounds("email", "it looks mistyped").into()),
         Ok(_) => {
-            patiently(|| desk.place_order(caller, id, (form.text("email"), Some(form.text("name"))), &place)).await
+            patiently(|| {
+                desk.place_order(caller, id, (form.text("email"), Some(form.text("name"))), visit.language, &place)
+            })
+            .await
         }
         Err(problem) => Err(problem),
     };

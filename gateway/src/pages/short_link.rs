@@ -7,6 +7,8 @@ use super::form::Form;
 use super::orders::{Opened, order_page, order_path};
 use super::tickets::{COOKIE, LINKS_MAX, TYPED_LEN_MAX, list, remembered};
 use super::visit::{Visit, patiently};
+use crate::desk::Paper;
+use crate::http::answers::download;
 use crate::http::extract::{Id, Query};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
@@ -47,6 +49,22 @@ pub(super) async fn open(
     let (here, passes) = patiently(|| desk.with_passes((*bought).clone())).await?;
     visit.details.ticket.gift = query.text("gift").is_some();
     order_page(visit, &here, Opened::ByLink { code, passes }, None).await
+}
+
+/// `GET /t/{code}/passes.pdf`, `GET /t/{code}/calendar.ics`
+pub(super) async fn file(
+    Path((code, name)): Path<(String, String)>,
+    visit: Visit,
+    query: Query,
+) -> Result<Response, Problem> {
+    let paper = match name.as_str() {
+        "passes.pdf" if query.text("gift").is_some() => Paper::Gift,
+        "passes.pdf" => Paper::Tickets,
+        "calendar.ics" => Paper::Calendar,
+        _ => return Err(Problem::new(Code::NotFound, "there is no such file")),
+    };
+    let (bought, _) = patiently(|| visit.desk.open_link(&code)).await?;
+    download(patiently(|| visit.desk.paper_of(&bought, paper, visit.language)).await?)
 }
 
 /// `GET /t?code=`: a code that was typed, or a whole link that was pasted.

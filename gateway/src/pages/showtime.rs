@@ -156,6 +156,7 @@ async fn draw(
             (View::Line(view), renew_after)
         }
     };
+    visit.details.relayed = desk.relayed(id.group()).await;
     visit.details.seats = seats::details(&desk, &scene, &view, query).await?;
     let status = refused.as_ref().map_or(StatusCode::OK, |refused| refused.problem.status());
     let notice = notice.or_else(|| {

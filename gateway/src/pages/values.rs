@@ -3,9 +3,10 @@
 use crate::desk::OrderHere;
 pub(super) use crate::ground::typed::order_number;
 use crate::mirror::{Layout, OnTheBill, Showtime};
-use crate::passes::{self, Spot};
 use std::collections::BTreeMap;
-use vestibule_engine::{CategoryCounts, HoldId, Places, SEAT_COMPANION, SEAT_WHEELCHAIR, SeatId, Timestamp};
+use vestibule_engine::{CategoryCounts, HoldId, Places, SeatId, Timestamp};
+use vestibule_letters::passes::{self, Spot};
+use vestibule_letters::seats;
 use vestibule_web::views::{HoldItem, Moment, Money, Pass, PassState, PriceGroup, SeatKind, SeatName, Show};
 
 pub(super) fn money(money: vestibule_engine::Money) -> Money {
@@ -45,14 +46,8 @@ pub(super) fn price_groups(counts: &[CategoryCounts]) -> Vec<PriceGroup> {
     counts.iter().map(group).collect()
 }
 
-/// Section, row and number of a seat. A row may have no name.
 fn seat_name(layout: &Layout, seat: SeatId) -> Option<SeatName> {
-    let span = layout.index.row_of(seat)?;
-    let section = layout.map.sections.get(span.section as usize)?;
-    let row = section.rows.get(span.row as usize)?;
-    let seat = row.seats.get(seat.0.checked_sub(span.first.0)? as usize)?;
-    let row = if row.name.is_empty() { "–" } else { &row.name };
-    Some(SeatName { section: section.name.clone(), row: row.to_owned(), seat: seat.number.clone() })
+    seats::name_of(&layout.map, &layout.index, seat)
 }
 
 /// The wheelchair spaces and companion seats among these, by their ids.
@@ -61,20 +56,12 @@ pub(super) fn kinds(layout: &Layout, seats: impl Iterator<Item = SeatId>) -> BTr
 }
 
 fn kind_of(layout: &Layout, seat: SeatId) -> Option<SeatKind> {
-    let span = layout.index.row_of(seat)?;
-    let row = layout.map.sections.get(span.section as usize)?.rows.get(span.row as usize)?;
-    match row.seats.get((seat.0 - span.first.0) as usize)?.flags {
-        flags if flags & SEAT_WHEELCHAIR != 0 => Some(SeatKind::Wheelchair),
-        flags if flags & SEAT_COMPANION != 0 => Some(SeatKind::Companion),
-        _ => None,
-    }
+    seats::kind_of(&layout.map, &layout.index, seat)
 }
 
-/// Where a seat stands in a list: wheelchair spaces, companion seats, then by row, and there by its number, wherever the
-/// numbers begin.
+/// Where a seat stands in a list.
 pub(super) fn listed_at(layout: &Layout, seat: SeatId) -> impl Ord + use<> {
-    let (kind, number) = (kind_of(layout, seat), seat_name(layout, seat).map(|name| (name.seat.len(), name.seat)));
-    (kind.is_none(), kind, layout.index.row_of(seat).map(|span| span.first), number)
+    seats::listed_at(&layout.map, &layout.index, seat)
 }
 
 /// What these cost together. `None` if there are none.

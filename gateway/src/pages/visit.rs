@@ -335,7 +335,7 @@ fn is_for_buyers(view: &View) -> bool {
     matches!(
         view,
         Home(_) | Event(_) | Line(_) | Draw(_) | Seats(_) | Checkout(_) | Order(_) | Tickets(_) | Place(_) | Problem(_)
-    )
+    ) || matches!(view, View::Post(vestibule_web::views::PostPage::Contact { .. }))
 }
 
 fn came_from(headers: &HeaderMap) -> Option<ShowtimeId> {

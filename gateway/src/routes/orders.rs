@@ -5,8 +5,8 @@ use crate::ground::fault::no_such_hold;
 use crate::ground::idempotency::IdempotencyKey;
 use crate::http::answers::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody};
+use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
-use crate::passes::{Pass, Spot};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::Response;
@@ -17,17 +17,19 @@ use vestibule_api::bodies::orders::{OrderBody, OrderInput, Payer, PlacesInput, R
 use vestibule_api::bodies::passes::{PassBody, PassList, PassState};
 use vestibule_api::bodies::seating::SeatBody;
 use vestibule_engine::{CategoryId, OrderId};
+use vestibule_letters::passes::{Pass, Spot};
 
 /// `POST /orders`
 pub(super) async fn create(
     State(desk): State<Arc<Desk>>,
     caller: Caller,
     key: IdempotencyKey,
+    ReaderLanguage(language): ReaderLanguage,
     Body(input): Body<OrderInput>,
 ) -> Result<Response, Problem> {
     key.required()?;
     let hold = input.hold_id.parse().map_err(|_| no_such_hold())?;
-    let done = desk.place_order(caller, hold, (&input.email, input.name.as_deref()), &key).await?;
+    let done = desk.place_order(caller, hold, (&input.email, input.name.as_deref()), language, &key).await?;
     answer(StatusCode::CREATED, &done.value, done.replayed)
 }
 

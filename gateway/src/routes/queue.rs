@@ -142,6 +142,6 @@ pub(super) async fn receipt(
 }
 
 /// The ticket, if it belongs to the showtime in the path.
-fn in_line_of(showtime: ShowtimeId, ticket: TicketId) -> Result<TicketId, Fault> {
+pub(super) fn in_line_of(showtime: ShowtimeId, ticket: TicketId) -> Result<TicketId, Fault> {
     if ticket.showtime == showtime { Ok(ticket) } else { Err(no_such_ticket()) }
 }

@@ -8,9 +8,8 @@ use super::ring::KeyRing;
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::hmac;
 use vestibule_engine::{ShowtimeId, Timestamp};
+use vestibule_letters::links::{LETTERS, digit};
 
-/// Crockford's base 32: it leaves out letters that look like others.
-pub(super) const LETTERS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 /// The number of letters after the name, in groups of four.
 const LETTERS_LEN: u32 = 24;
 /// The bits of the HMAC. The expiry is in the 30 bits above.
@@ -22,16 +21,6 @@ fn seal(key: &hmac::Key, showtime: ShowtimeId, channel: &str, minutes: u128) -> 
     let tag = hmac::sign(key, &message);
     let first = tag.as_ref().iter().take(16).fold(0, |bits: u128, &byte| bits << 8 | u128::from(byte));
     first >> (128 - SEAL_LEN)
-}
-
-/// The value of a letter as somebody has typed it.
-pub(super) fn digit(letter: char) -> Option<u8> {
-    let letter = match letter.to_ascii_uppercase() {
-        'O' => '0',
-        'I' | 'L' => '1',
-        letter => letter,
-    };
-    LETTERS.iter().position(|&known| char::from(known) == letter).map(|digit| digit as u8)
 }
 
 /// The channel that a code names, and the value of its letters.

@@ -26,10 +26,8 @@ mod codes;
 mod issuer;
 mod place_codes;
 mod ring;
-mod short_links;
 mod verify;
 
 pub(crate) use caller::{Caller, Grant, Organiser};
 pub(crate) use issuer::{PlaceGrant, Tokens};
-pub(crate) use short_links::LinkKey;
 pub(crate) use verify::Verified;

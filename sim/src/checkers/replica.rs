@@ -94,6 +94,8 @@ fn is_there(answer: &DirectoryAnswer) -> bool {
         DirectoryAnswer::Events { .. }
         | DirectoryAnswer::Profiles(_)
         | DirectoryAnswer::Level(_)
+        | DirectoryAnswer::Settings(_)
+        | DirectoryAnswer::Starts(_)
         | DirectoryAnswer::Showtimes(_)
         | DirectoryAnswer::Groups(_)
         | DirectoryAnswer::TokenKeys { .. }

@@ -18,6 +18,8 @@ mod money;
 mod office;
 #[path = "planner.rs"]
 mod planner;
+#[path = "post.rs"]
+mod post;
 #[path = "reports.rs"]
 mod reports;
 #[path = "turns.rs"]
@@ -152,6 +154,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     choosing::add_all(&mut samples);
     office::add_all(&mut samples);
     money::add_all(&mut samples);
+    post::add_all(&mut samples);
     samples
 }
 

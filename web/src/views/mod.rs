@@ -11,10 +11,12 @@ mod details;
 mod draw;
 mod frame;
 mod house;
+mod letter;
 mod line;
 mod money;
 mod order;
 mod planner;
+mod post;
 mod problem;
 mod reports;
 mod seats;
@@ -37,6 +39,7 @@ pub use details::*;
 pub use draw::{DrawPage, DrawState, Entrants, MyNumber, Randomness};
 pub use frame::{Fault, Frame, Language, Notice};
 pub use house::{Console, Evening, Evenings, Figures, LineFigures, LineOrder, SaleState, SignIn, Undo};
+pub use letter::{LetterTicket, LetterView};
 pub use line::{Message, OtherShowtime, Place, PlaceLink, PriceGroup, Stand, StandInLine};
 pub use money::{
     Awaited, Invoice, LedgerPart, MoneyPage, MoneyRow, OrderBooks, OwingRow, PaidElsewhere, PayoutPage, PayoutRow,
@@ -51,6 +54,7 @@ pub use planner::{
     PriceField, PricedGroup, PricesStep, ReviewStep, SavedField, ScheduleStep, ShowStep, TakenHouse, VenueChoice,
     Wrong,
 };
+pub use post::{EndpointRow, LaneRow, MailRow, PostPage, Relayed, SinkRow, TryRow};
 pub use problem::Problem;
 pub use reports::{
     ChannelCode, Guest, GuestList, HousePlan, KeptBack, KeptSeats, PlanText, SalesReport, SeatsDone, SeatsTyped,
@@ -125,4 +129,6 @@ pub enum View {
     Statement(StatementPage),
     /// A payout list that was compared (`POST /organiser/money/payout`).
     Payout(PayoutPage),
+    /// A page about mail or webhooks.
+    Post(PostPage),
 }

@@ -150,6 +150,7 @@ async fn draw(
     let back = patiently(|| desk.see_repayment(caller, id)).await?;
     visit.path = path_of(id);
     visit.tell_change(&showtime, Some(&bill));
+    visit.details.relayed = desk.relayed(showtime.group()).await;
     let (particulars, currency) = (showtime.particulars(), back.returned.currency.to_string());
     let written =
         |(at, price): (usize, &Money)| (format!("price-{at}"), write_amount(price.amount, minor_digits(&currency)));

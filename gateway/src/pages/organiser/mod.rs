@@ -7,6 +7,7 @@
 //! `change`: moves, reprices or cancels a showtime, and `about`: what buyers read of it; both send only what was `edited`.
 //! `called_off`: where pages lead after a cancellation. `demand`: how far buyers got and how fast shows sold.
 //! `money`: the ledger, and what staff book. `order_books`: the money of one order. `transfer_terms`: how long orders wait.
+//! `post`: mail and webhooks.
 
 pub(super) mod about;
 mod called_off;
@@ -23,6 +24,7 @@ pub(super) mod order;
 mod order_books;
 pub(super) mod orders;
 pub(super) mod planner;
+pub(super) mod post;
 mod question;
 pub(super) mod report;
 mod seat_plan;

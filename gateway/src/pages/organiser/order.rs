@@ -61,6 +61,7 @@ pub(crate) async fn show_one(
     query: Query,
 ) -> Result<Response, Problem> {
     visit.details.ticket.renewed = query.text("renewed").is_some();
+    visit.details.office.is_resent = query.text("resent").is_some();
     let done = query.text("did").and_then(|did| OrderDone::ALL.into_iter().find(|done| done.as_str() == did));
     let booked = query.text("booked").filter(|what| ["transfer", "own", "cancel"].contains(what));
     draw(id, caller, visit, Extras { done, booked, ..Extras::default() }).await
@@ -165,6 +166,30 @@ pub(crate) async fn link(Id(id): Id<OrderId>, caller: Caller, visit: Visit, form
     draw(id, caller, visit, Extras { link, ..Extras::default() }).await
 }
 
+/// `POST /organiser/orders/{order}/resend`
+pub(crate) async fn resend(Id(id): Id<OrderId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
+    match patiently(|| visit.desk.resend_tickets(caller, id, &form.key)).await {
+        Ok(done) => visit.go_on(&format!("{}?resent=1", path_of(id)), Some((id.group(), done.index)), None),
+        Err(problem) => draw(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
+    }
+}
+
+/// What the mail server said, unless the order has had another address or another mail since.
+fn last_bounce(notes: &[OrderNote], email: &str) -> Option<String> {
+    let is_former = |address: &str| {
+        let was = |note: &OrderNote| matches!(&note.change, OrderChanged::Readdressed { from } if from.eq_ignore_ascii_case(address));
+        !address.eq_ignore_ascii_case(email) && notes.iter().any(was)
+    };
+    let of_mail = notes.iter().rev().find_map(|note| match &note.change {
+        // A bounce can come days later.
+        OrderChanged::Bounced { address, .. } if is_former(address) => None,
+        OrderChanged::Bounced { why, .. } => Some(Some(why.clone())),
+        OrderChanged::Resent { .. } | OrderChanged::Readdressed { .. } => Some(None),
+        _ => None,
+    });
+    of_mail.flatten()
+}
+
 /// The fields that a form can change.
 fn fields(email: &str, name: Option<&str>) -> Vec<Field> {
     vec![Field::new("email", email), Field::new("name", name.unwrap_or_default())]
@@ -217,6 +242,8 @@ pub(super) async fn draw(
     };
     visit.details.office.is_refunded_before = extras.is_outdated || extras.refused.as_ref().is_some_and(is_gone);
     let notes = patiently(|| desk.notes_of(&order)).await?;
+    (visit.details.office.bounce, visit.details.relayed) =
+        (last_bounce(&notes, &order.email), desk.relayed(id.group()).await);
     visit.details.office.notes = notes.into_iter().filter_map(|note| noted(note, &history, &at)).collect();
     let is_beside = is_beside || visit.details.office.is_refunded_before;
     let notice = extras.refused.as_ref().filter(|_| !is_beside).and_then(notice_of);
@@ -270,6 +297,8 @@ fn noted(note: OrderNote, history: &[Happened], at: &dyn Fn(Timestamp) -> Moment
         OrderChanged::Readdressed { from } => ("readdressed", None, from),
         OrderChanged::Renamed { from: Some(from) } => ("renamed", None, from),
         OrderChanged::Renamed { from: None } => ("named", None, String::new()),
+        OrderChanged::Resent { to } => ("resent", None, to),
+        OrderChanged::Bounced { address, .. } => ("bounced", None, address),
         _ => return None,
     };
     let at = at(note.at);

@@ -34,6 +34,8 @@ pub struct Details {
     pub pay: PayDetails,
     /// For the pages of organisers.
     pub office: OfficeDetails,
+    /// What is sent by mail and in other ways.
+    pub relayed: super::Relayed,
     /// Seats: the id of the ticket for whose session there can be more time.
     pub session: Option<String>,
     /// How many seconds that is, from when the visitor asks for it.

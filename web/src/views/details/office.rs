@@ -23,6 +23,10 @@ pub struct OfficeDetails {
     pub ticks: Ticks,
     /// One order: what organisers did to it.
     pub notes: Vec<Noted>,
+    /// One order: what the mail server said, if the last mail to its address has not arrived.
+    pub bounce: Option<String>,
+    /// One order: whether its tickets were just sent again.
+    pub is_resent: bool,
     /// One order: whether a refund was not made because there had been another.
     pub is_refunded_before: bool,
     /// Held seats: the channel of the code that is shown.

@@ -4,11 +4,12 @@
 //! question to the order's group, which only knows the generation that counts. The key is derived from the first pass key,
 //! which is never retired: a link must last until the show.
 
-use super::codes::{LETTERS, digit};
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::hmac;
 use vestibule_engine::{GroupId, OrderId, PassKey};
 
+/// Crockford's base 32: it leaves out letters that look like others.
+pub const LETTERS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 /// The letters of the seal, and the least of the order's counter.
 const SEAL_LEN: usize = 12;
 const COUNTER_LEN_MIN: usize = 5;
@@ -19,7 +20,7 @@ const LEN_MAX: usize = HEAD_LEN + 10 + SEAL_LEN;
 
 /// Makes and checks codes.
 #[derive(Clone)]
-pub(crate) struct LinkKey(hmac::Key);
+pub struct LinkKey(hmac::Key);
 
 /// The last `len` letters of a number.
 fn letters(value: u64, len: usize) -> impl Iterator<Item = char> {
@@ -27,12 +28,14 @@ fn letters(value: u64, len: usize) -> impl Iterator<Item = char> {
 }
 
 impl LinkKey {
-    pub(crate) fn new(first: &PassKey) -> Self {
+    /// From the first pass key.
+    pub fn new(first: &PassKey) -> Self {
         let derived = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, &first.seed), b"links to tickets");
         Self(hmac::Key::new(hmac::HMAC_SHA256, derived.as_ref()))
     }
 
-    pub(crate) fn code(&self, order: OrderId, generation: u8) -> String {
+    /// The code of the link to an order.
+    pub fn code(&self, order: OrderId, generation: u8) -> String {
         let tag = hmac::sign(&self.0, &[&order.0.to_be_bytes()[..], &[generation]].concat());
         let seal = tag.as_ref().iter().take(8).fold(0, |bits, &byte| bits << 8 | u64::from(byte));
         let counter_len = (u64::BITS - order.counter().leading_zeros()).div_ceil(5) as usize;
@@ -47,8 +50,24 @@ impl LinkKey {
         code
     }
 
+    /// What a mail about an order is marked with, so that its bounce names the order. It opens nothing.
+    pub fn tag(&self, order: OrderId) -> String {
+        let seal = hmac::sign(&self.0, &[b"bounce", &order.0.to_be_bytes()[..]].concat());
+        let seal = seal.as_ref().iter().take(8).fold(0, |bits, &byte| bits << 8 | u64::from(byte));
+        format!("{}-{}-{seal:016x}", order.group().0, order.counter())
+    }
+
+    /// The order of a tag that we have made.
+    pub fn order_of_tag(&self, tag: &str) -> Option<OrderId> {
+        let mut parts = tag.split('-');
+        let group = parts.next()?.parse::<u16>().ok()?;
+        let counter = parts.next()?.parse().ok().filter(|counter| *counter < 1 << 48)?;
+        let order = OrderId::new(GroupId(group.into()), counter);
+        verify_slices_are_equal(self.tag(order).as_bytes(), tag.to_ascii_lowercase().as_bytes()).ok().map(|()| order)
+    }
+
     /// The order and the generation of a code that we have made, however it was typed.
-    pub(crate) fn read(&self, typed: &str) -> Option<(OrderId, u8)> {
+    pub fn read(&self, typed: &str) -> Option<(OrderId, u8)> {
         let given = digits(typed).filter(|digits| (HEAD_LEN + SEAL_LEN..=LEN_MAX).contains(&digits.len()))?;
         let value = |digits: &[u8]| digits.iter().fold(0, |value, &digit| value << 5 | u64::from(digit));
         let counter = Some(value(&given[HEAD_LEN..given.len() - SEAL_LEN])).filter(|counter| *counter < 1 << 48)?;
@@ -56,6 +75,21 @@ impl LinkKey {
         verify_slices_are_equal(&digits(&self.code(order, generation))?, &given).ok()?;
         Some((order, generation))
     }
+}
+
+/// The value of a letter as somebody has typed it.
+pub fn digit(letter: char) -> Option<u8> {
+    let letter = match letter.to_ascii_uppercase() {
+        'O' => '0',
+        'I' | 'L' => '1',
+        letter => letter,
+    };
+    LETTERS.iter().position(|&known| char::from(known) == letter).map(|digit| digit as u8)
+}
+
+/// The number of an order as people say it: its group, and its number there.
+pub fn order_number(order: OrderId) -> String {
+    format!("{}-{:04}", order.group().0, order.counter())
 }
 
 fn digits(typed: &str) -> Option<Vec<u8>> {
@@ -78,6 +112,7 @@ mod tests {
             let typed = code.replace('-', " ").to_lowercase().replace('0', "o").replace('1', "l");
             assert_eq!([key.read(&code), key.read(&typed)], [Some((order, generation)); 2], "{code}");
             assert_eq!(other.read(&code), None);
+            assert_eq!([&key, &other].map(|it| it.order_of_tag(&key.tag(order))), [Some(order), None]);
             for (at, letter) in code.char_indices().filter(|(_, letter)| *letter != '-') {
                 let changed = format!("{}{}{}", &code[..at], if letter == '7' { '8' } else { '7' }, &code[at + 1..]);
                 assert_eq!(key.read(&changed), None, "{changed}");

@@ -1,12 +1,17 @@
 //! Passes: with them buyers enter the venue, one for each seat or place. Each has a code that doors can check without a
 //! network. `docs/api.md` describes the code for those who write a reader.
 
-use crate::ground::fault::Fault;
+use crate::error::LetterError;
 use aws_lc_rs::signature::{Ed25519KeyPair, KeyPair};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use serde_json::{Value, json};
-use vestibule_engine::{AreaId, BoughtView, OrderId, OrderState, PassKey, Places, SeatId, ShowtimeId};
+use vestibule_cluster::seams::IdSource;
+use vestibule_cluster::{ClusterCalls, Consistency};
+use vestibule_engine::{
+    AreaId, BoughtView, DirectoryCommand, OrderId, OrderState, Outcome, PassKey, Places, PutPassKeys, RequestId,
+    SeatId, ShowtimeId, Timestamp,
+};
 
 /// The version of the code, its first byte.
 const VERSION: u8 = 1;
@@ -15,7 +20,8 @@ const FIRST_GENERATION: u16 = 1;
 
 /// What a pass is for: a seat, or standing room for one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Spot {
+pub enum Spot {
+    /// This seat.
     Seat(SeatId),
     /// One of the places that an order has in an area, counted from 0.
     InArea(AreaId, u16),
@@ -33,27 +39,30 @@ impl Spot {
 
 /// One pass.
 #[derive(Debug, Clone)]
-pub(crate) struct Pass {
+pub struct Pass {
     /// `pass_…`, the order and the place.
-    pub(crate) id: String,
-    pub(crate) spot: Spot,
-    pub(crate) generation: u16,
+    pub id: String,
+    /// What it is for.
+    pub spot: Spot,
+    /// 1 for a pass that was never handed on.
+    pub generation: u16,
     /// What doors scan; `None` if the pass is void.
-    pub(crate) code: Option<String>,
+    pub code: Option<String>,
 }
 
 /// The private pass keys of the cluster.
-pub(crate) struct PassKeys(Vec<(u8, Ed25519KeyPair)>);
+pub struct PassKeys(Vec<(u8, Ed25519KeyPair)>);
 
 impl PassKeys {
-    pub(crate) fn new(keys: &[PassKey]) -> Result<Self, Fault> {
+    /// From those that the directory has.
+    pub fn new(keys: &[PassKey]) -> Result<Self, LetterError> {
         let pair = |key: &PassKey| Ok((key.number, Ed25519KeyPair::from_seed_unchecked(&key.seed)?));
         let pairs = keys.iter().map(pair).collect::<Result<_, aws_lc_rs::error::KeyRejected>>();
-        pairs.map(Self).map_err(Fault::internal)
+        pairs.map(Self).map_err(LetterError::unmade)
     }
 
     /// All public keys as a JSON Web Key Set. The `kid` is the number in the codes.
-    pub(crate) fn jwks(&self) -> Value {
+    pub fn jwks(&self) -> Value {
         let key = |(number, pair): &(u8, Ed25519KeyPair)| {
             let point = BASE64_URL_SAFE_NO_PAD.encode(pair.public_key().as_ref());
             json!({"kty": "OKP", "crv": "Ed25519", "alg": "EdDSA", "use": "sig", "kid": number.to_string(), "x": point})
@@ -62,20 +71,20 @@ impl PassKeys {
     }
 
     /// The code of a place, signed with the newest key.
-    fn code(&self, showtime: ShowtimeId, order: OrderId, spot: Spot, generation: u16) -> Result<String, Fault> {
-        let (number, pair) = self.0.last().ok_or_else(|| Fault::internal("there is no pass key"))?;
+    fn code(&self, showtime: ShowtimeId, order: OrderId, spot: Spot, generation: u16) -> Result<String, LetterError> {
+        let (number, pair) = self.0.last().ok_or_else(|| LetterError::unmade("there is no pass key"))?;
         let mut bytes = vec![VERSION, *number];
         bytes.extend(showtime.0.to_be_bytes());
         bytes.extend(order.0.to_be_bytes());
         bytes.extend(spot.number().to_be_bytes());
         bytes.extend(generation.to_be_bytes());
-        let signature = pair.try_sign(&bytes).map_err(Fault::internal)?;
+        let signature = pair.try_sign(&bytes).map_err(LetterError::unmade)?;
         bytes.extend(signature.as_ref());
         Ok(base45(&bytes))
     }
 
     /// The passes of an order: valid ones for what it has once it is paid, then void ones for what was refunded.
-    pub(crate) fn of_order(&self, bought: &BoughtView) -> Result<Vec<Pass>, Fault> {
+    pub fn of_order(&self, bought: &BoughtView) -> Result<Vec<Pass>, LetterError> {
         let BoughtView { order, refunded, .. } = bought;
         let pass = |spot: Spot, is_valid: bool| {
             let generation = FIRST_GENERATION;
@@ -85,6 +94,29 @@ impl PassKeys {
         let valid = (order.state == OrderState::Completed).then_some(&order.places);
         let valid = valid.into_iter().flat_map(spots).map(|spot| pass(spot, true));
         valid.chain(spots(refunded).map(|spot| pass(spot, false))).collect()
+    }
+}
+
+/// The pass keys as they are stored. If the cluster has none yet, this makes them.
+pub async fn stored_pass_keys(
+    cluster: &ClusterCalls,
+    ids: &dyn IdSource,
+    now: Timestamp,
+) -> Result<Vec<PassKey>, LetterError> {
+    for consistency in [Consistency::AppliedMin(0), Consistency::Linearizable] {
+        let keys = cluster.pass_keys(consistency).await?;
+        if !keys.is_empty() {
+            return Ok(keys);
+        }
+    }
+    let mut seed = [0; 32];
+    seed[..16].copy_from_slice(&ids.draw().to_be_bytes());
+    seed[16..].copy_from_slice(&ids.draw().to_be_bytes());
+    let keys = vec![PassKey { number: 1, seed, created_at: now }];
+    let command = DirectoryCommand::PutPassKeys(PutPassKeys { keys });
+    match cluster.directory(RequestId(ids.draw()), command).await?.outcome()? {
+        Outcome::PassKeys { keys } => Ok(keys),
+        _ => Err(LetterError::unmade("installing pass keys gave something else")),
     }
 }
 

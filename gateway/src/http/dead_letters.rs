@@ -1,0 +1,33 @@
+//! Dead letters as both faces show them.
+
+use crate::desk::DeadLetters;
+use vestibule_api::bodies::webhooks::{DeadLettersBody, LaneBody, SinkBody};
+use vestibule_api::time::Time;
+use vestibule_engine::{LaneView, OrderId, SinkView};
+use vestibule_letters::{endpoint_name, sinks};
+
+pub(crate) fn dead_letters_body(found: DeadLetters) -> DeadLettersBody {
+    let sink = |SinkView { sink, waits_since, parked, given_up, .. }| SinkBody {
+        sink,
+        waiting_since: waits_since.map(Time),
+        parked,
+        given_up,
+    };
+    let lanes = found.lanes.into_iter().map(|(sink, name, LaneView { lane, len, kind, since, setback, .. })| {
+        let is_of_order = [sinks::MAIL, sinks::MAIL_NEWS].contains(&sink.as_str()) && lane.showtime.is_some();
+        LaneBody {
+            lane_id: name.to_string(),
+            showtime_id: lane.showtime.map(|id| id.to_string()),
+            order_id: is_of_order.then(|| OrderId::new(name.group, lane.key).to_string()),
+            endpoint_id: (sink == sinks::WEBHOOKS).then(|| endpoint_name(lane.receiver)),
+            sink,
+            r#type: kind,
+            since: Time(since),
+            parked: len,
+            reason: setback.why,
+            next_try_at: setback.next_at.map(Time),
+        }
+    });
+    let silent_groups = found.silent.iter().map(|group| group.0).collect();
+    DeadLettersBody { sinks: found.sinks.into_iter().map(sink).collect(), lanes: lanes.collect(), silent_groups }
+}

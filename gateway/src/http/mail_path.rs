@@ -1,0 +1,23 @@
+//! The kind and the language of a mail, in a path.
+
+use super::problem::Problem;
+use axum::extract::{FromRequestParts, Path};
+use http::request::Parts;
+use vestibule_api::Code;
+use vestibule_letters::Kind;
+use vestibule_web::Language;
+
+/// `…/{kind}/{language}`
+pub(crate) struct WhichMail(pub(crate) (Kind, Language));
+
+impl<S: Send + Sync> FromRequestParts<S> for WhichMail {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
+        let missing = || Problem::new(Code::NotFound, "there is no such mail, or none in this language");
+        let Path((kind, language)) =
+            Path::<(String, String)>::from_request_parts(parts, state).await.map_err(|_| missing())?;
+        let language = Language::OFFERED.into_iter().find(|offered| offered.code() == language);
+        Kind::named(&kind).zip(language).map(Self).ok_or_else(missing)
+    }
+}

@@ -1,0 +1,80 @@
+//! The mailbox of the demo. It has everybody's tickets, so only this machine may see it.
+
+use super::letter_frame::framed;
+use super::values::moment;
+use super::visit::{FrameSettings, Visit};
+use crate::desk::Desk;
+use crate::ground::fault::Fault;
+use crate::http::answers::download;
+use crate::http::problem::Problem;
+use axum::extract::{FromRequestParts, Path, State};
+use axum::response::Response;
+use http::request::Parts;
+use http::uri::Authority;
+use http::{StatusCode, header};
+use std::net::IpAddr;
+use std::sync::Arc;
+use vestibule_api::Code;
+use vestibule_letters::{Letter, Mailbox};
+use vestibule_web::View;
+use vestibule_web::views::{MailRow, PostPage};
+
+/// The mailbox, for a request that has asked for this machine by a name that no other can have, and through no proxy.
+pub(super) struct Here(Arc<Mailbox>);
+
+fn missing() -> Problem {
+    Problem::new(Code::NotFound, "there is no such mail here")
+}
+
+impl FromRequestParts<Arc<Desk>> for Here {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, desk: &Arc<Desk>) -> Result<Self, Problem> {
+        let named = parts.headers.get(header::HOST).and_then(|host| Authority::try_from(host.as_bytes()).ok());
+        let is_loopback = |host: &str| {
+            host == "localhost" || host.trim_matches(['[', ']']).parse().is_ok_and(|ip: IpAddr| ip.is_loopback())
+        };
+        let is_here = named.as_ref().or(parts.uri.authority()).is_some_and(|named| is_loopback(named.host()));
+        let is_forwarded =
+            ["forwarded", "x-forwarded-for", "x-real-ip"].iter().any(|name| parts.headers.contains_key(*name));
+        desk.post.mailbox.get().filter(|_| is_here && !is_forwarded).cloned().map(Self).ok_or_else(missing)
+    }
+}
+
+/// `GET /mailbox`: the newest is open.
+pub(super) async fn show_newest(Here(mailbox): Here, visit: Visit) -> Result<Response, Problem> {
+    draw(&mailbox, visit, mailbox.all().into_iter().next()).await
+}
+
+/// `GET /mailbox/{mail}`
+pub(super) async fn show_one(Here(mailbox): Here, Path(id): Path<String>, visit: Visit) -> Result<Response, Problem> {
+    let letter = mailbox.get(&id).ok_or_else(missing)?;
+    draw(&mailbox, visit, Some((id, letter))).await
+}
+
+/// `GET /mailbox/{mail}/{part}`: its HTML, or one of its files.
+pub(super) async fn show_part(
+    Here(mailbox): Here,
+    State(desk): State<Arc<Desk>>,
+    Path((id, part)): Path<(String, String)>,
+) -> Result<Response, Problem> {
+    let letter = mailbox.get(&id).ok_or_else(missing)?;
+    if part == "html" {
+        return framed(&desk, Letter::clone(&letter)).await;
+    }
+    let files = desk.post.work.run(move || letter.attachments()).await?.map_err(Fault::from)?;
+    download(files.into_iter().find(|file| file.name == part).ok_or_else(missing)?)
+}
+
+async fn draw(mailbox: &Mailbox, visit: Visit, open: Option<(String, Arc<Letter>)>) -> Result<Response, Problem> {
+    let row = |(id, letter): &(String, Arc<Letter>)| MailRow {
+        id: id.clone(),
+        from: letter.house.clone(),
+        to: letter.to.clone(),
+        subject: letter.subject.clone(),
+        at: moment(letter.written_at, None),
+    };
+    let open = open.map(|open| (row(&open), open.1.text.clone(), open.1.attachment_names()));
+    let page = PostPage::Mailbox { mails: mailbox.all().iter().map(row).collect(), open };
+    visit.page(StatusCode::OK, &View::Post(page), FrameSettings::default()).await
+}

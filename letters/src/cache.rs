@@ -1,0 +1,54 @@
+//! Values that many want at the same moment, and that one of them reads.
+
+use lru::LruCache;
+use parking_lot::Mutex;
+use std::hash::Hash;
+use std::num::NonZeroUsize;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::Instant;
+use vestibule_cluster::CallError;
+
+/// The last reading of a key. Whoever has the lock reads, and the others wait for that.
+type Slot<T> = Arc<tokio::sync::Mutex<Option<Reading<T>>>>;
+
+struct Reading<T> {
+    value: Result<T, CallError>,
+    at: Instant,
+    /// Whether the cluster gave no answer then. The value is that of an earlier reading, if there was one.
+    has_failed: bool,
+}
+
+/// For how long a failure stands: all who have waited for the reading share it.
+const FAILURE_AGE_MAX: Duration = Duration::from_millis(500);
+
+pub(crate) struct Cache<K: Hash + Eq, T> {
+    slots: Mutex<LruCache<K, Slot<T>>>,
+    age_max: Duration,
+}
+
+impl<K: Hash + Eq, T: Clone> Cache<K, T> {
+    pub(crate) fn new(len_max: usize, age_max: Duration) -> Self {
+        Self { slots: Mutex::new(LruCache::sparse(NonZeroUsize::new(len_max).unwrap_or(NonZeroUsize::MIN))), age_max }
+    }
+
+    /// The value, read anew if it is too old. While the cluster gives no answer, an old one is better than none.
+    pub(crate) async fn get(&self, key: K, read: impl Future<Output = Result<T, CallError>>) -> Result<T, CallError> {
+        let slot = Arc::clone(self.slots.lock().get_or_insert(key, Slot::default));
+        let mut last = slot.lock().await;
+        let is_fresh = |it: &&Reading<T>| it.at.elapsed() < if it.has_failed { FAILURE_AGE_MAX } else { self.age_max };
+        if let Some(reading) = last.as_ref().filter(is_fresh) {
+            return reading.value.clone();
+        }
+        let value = read.await;
+        let has_failed = value.is_err();
+        let value = value.or_else(|error| last.take().and_then(|old| old.value.ok()).ok_or(error));
+        *last = Some(Reading { value: value.clone(), at: Instant::now(), has_failed });
+        value
+    }
+
+    /// Whoever asks from now on gets a value that was read from now on, or none.
+    pub(crate) fn forget(&self, key: &K) {
+        self.slots.lock().pop(key);
+    }
+}

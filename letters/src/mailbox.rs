@@ -1,0 +1,34 @@
+//! Mail that is kept to be looked at, instead of being sent. It is for the demo.
+
+use crate::letter::Letter;
+use parking_lot::Mutex;
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+/// The most letters that are kept. The oldest make room.
+pub const MAILBOX_LEN_MAX: usize = 500;
+
+/// The last letters, in memory.
+#[derive(Debug, Default)]
+pub struct Mailbox(Mutex<VecDeque<(String, Arc<Letter>)>>);
+
+impl Mailbox {
+    /// Keeps a letter, unless it has one with this id.
+    pub fn put(&self, id: &str, letter: Letter) {
+        let mut letters = self.0.lock();
+        if letters.iter().all(|(known, _)| known != id) {
+            letters.push_front((id.to_owned(), Arc::new(letter)));
+            letters.truncate(MAILBOX_LEN_MAX);
+        }
+    }
+
+    /// All letters with their ids, the newest first.
+    pub fn all(&self) -> Vec<(String, Arc<Letter>)> {
+        self.0.lock().iter().cloned().collect()
+    }
+
+    /// The letter with this id.
+    pub fn get(&self, id: &str) -> Option<Arc<Letter>> {
+        self.0.lock().iter().find(|(known, _)| known == id).map(|(_, letter)| Arc::clone(letter))
+    }
+}

@@ -1,0 +1,58 @@
+//! How often an address is written to that nobody has confirmed. Anybody in a queue can name somebody else's.
+
+use lru::LruCache;
+use parking_lot::Mutex;
+use std::num::NonZeroUsize;
+use std::time::Duration;
+use tokio::time::Instant;
+
+const HOUR: Duration = Duration::from_secs(60 * 60);
+const ADDRESSES_MAX: NonZeroUsize = NonZeroUsize::new(100_000).expect("it is not 0");
+
+/// Counts the deliveries of the last hour to each address, in this relay.
+pub(super) struct Quota {
+    per_hour: usize,
+    sent: Mutex<LruCache<String, Vec<(String, Instant)>>>,
+}
+
+impl Quota {
+    pub(super) fn new(per_hour: usize) -> Self {
+        Self { per_hour, sent: Mutex::new(LruCache::sparse(ADDRESSES_MAX)) }
+    }
+
+    /// Whether the delivery with this id may go. Another try of the same one counts once.
+    pub(super) fn allows(&self, address: &str, id: &str) -> bool {
+        // What follows a plus reaches the same inbox.
+        let plain =
+            address.rsplit_once('@').map(|(name, host)| format!("{}@{host}", name.split('+').next().unwrap_or(name)));
+        let mut all = self.sent.lock();
+        let sent = all.get_or_insert_mut(plain.as_deref().unwrap_or(address).to_lowercase(), Vec::new);
+        sent.retain(|(_, at)| at.elapsed() < HOUR);
+        let is_known = sent.iter().any(|(known, _)| known == id);
+        if !is_known && sent.len() >= self.per_hour {
+            return false;
+        }
+        sent.extend((!is_known).then(|| (id.to_owned(), Instant::now())));
+        true
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn an_inbox_gets_its_share_of_an_hour_however_it_is_spelt() {
+        let quota = Quota::new(2);
+        let asked = [
+            ("ann@a.example", "1"),
+            ("Ann+x@A.example", "2"),
+            ("ann+y@a.example", "3"),
+            ("ann@a.example", "2"),
+            ("bo@a.example", "4"),
+        ];
+        assert_eq!(asked.map(|(address, id)| quota.allows(address, id)), [true, true, false, true, true]);
+        tokio::time::advance(HOUR).await;
+        assert!(quota.allows("ann@a.example", "3"));
+    }
+}

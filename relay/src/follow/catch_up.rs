@@ -1,0 +1,77 @@
+//! Makes up for events that a sink has missed, from the orders that may have changed meanwhile.
+//!
+//! Each such order gives the events that say how it stands now. They have the sequence of the first missed event and a part
+//! of their own, so their ids are the same whichever relay makes them. They are in no chain.
+
+use super::Post;
+use super::reader::{Read, route};
+use tokio::sync::mpsc::Sender;
+use vestibule_cluster::{CallError, Consistency};
+use vestibule_engine::{
+    Cancellation, Event, EventRecord, Gap, News, OrderFilter, OrderState, OrderView, Parcel, PaymentOutcome,
+    ShardAnswer, ShardQuery, Timestamp,
+};
+
+/// An order gives fewer events than this.
+const PARTS: u64 = 4;
+
+pub(super) async fn catch_up(post: &Post, gap: Gap, out: &Sender<Read>) -> Result<(), CallError> {
+    let (cluster, group) = (&post.context.cluster, post.group);
+    let ask = async |query| Ok::<_, CallError>(cluster.ask_shard(group, &query, Consistency::Linearizable).await?.0);
+    let ShardAnswer::Showtimes(showtimes) = ask(ShardQuery::Showtimes).await? else { return Err(CallError::Upgrading) };
+    for id in showtimes {
+        let ShardAnswer::Showtime(Some(view)) = ask(ShardQuery::Showtime(id)).await? else { continue };
+        if view.updated_at < gap.from {
+            continue;
+        }
+        let cancellation = cluster.particulars(id, Consistency::Linearizable).await?.and_then(|it| it.cancellation);
+        let filter =
+            OrderFilter { organisation: view.organisation, showtime: Some(id), limit: 200, ..OrderFilter::default() };
+        let mut before = None;
+        loop {
+            let (orders, next) = cluster.orders(group, OrderFilter { before, ..filter.clone() }).await?;
+            let mut read = Read::default();
+            for bought in orders {
+                let first = bought.order.order.counter() * PARTS;
+                for (part, (at, event)) in (first..)
+                    .zip(events_of(&bought.order, cancellation.as_ref()))
+                    .filter_map(|(part, it)| Some((part, it?)))
+                {
+                    if (gap.from..=gap.to).contains(&at) {
+                        let record =
+                            EventRecord { sequence: gap.sequence, at, showtime: Some(id), event, chain: [0; 32] };
+                        let lanes = route(post, &record).await.into_iter();
+                        read.parcels.extend(lanes.map(|(lane, _)| (lane, Parcel { record: record.clone(), part })));
+                    }
+                }
+            }
+            before = next;
+            if out.send(read).await.is_err() || next.is_none() {
+                break;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// How an order has ended, that money was to go back, that it has, and that the show is off: each with its time, as near
+/// as the order tells it.
+fn events_of(view: &OrderView, cancellation: Option<&Cancellation>) -> [Option<(Timestamp, Event)>; PARTS as usize] {
+    let (order, user, places, total) = (view.order, view.user, view.places.clone(), view.total);
+    let mut succeeded = view.payments.iter().filter(|payment| payment.outcome == PaymentOutcome::Succeeded);
+    let paid = succeeded.clone().rfind(|payment| !payment.refund);
+    let refund = succeeded.rfind(|payment| payment.refund);
+    let ended = match view.state {
+        OrderState::Completed => paid.map(|paid| (paid.at, Event::OrderCompleted { order, user, places, total })),
+        OrderState::Canceled => Some((view.placed_at, Event::OrderCanceled { order, user, places, total })),
+        OrderState::Expired => Some((view.pay_by, Event::OrderExpired { order, user, places, total })),
+        OrderState::PendingPayment | OrderState::RefundDue | OrderState::Refunded => None,
+    };
+    let reason = cancellation.map(|it| it.reason.clone()).unwrap_or_default();
+    [
+        ended,
+        refund.map(|it| (it.at, Event::RefundDue { order, amount: it.amount, reason })),
+        refund.map(|it| (it.at, Event::PaymentRefunded { order, refund: it.payment, amount: it.amount })),
+        paid.and(cancellation).map(|it| (it.at, Event::BuyerInformed { order, news: News::CalledOff })),
+    ]
+}

@@ -1,0 +1,77 @@
+//! What a relay counts, and what it reads from the groups when it is asked.
+
+use prometheus_client::encoding::text::encode;
+use prometheus_client::metrics::counter::Counter;
+use prometheus_client::metrics::family::Family;
+use prometheus_client::metrics::gauge::Gauge;
+use prometheus_client::registry::Registry;
+use std::collections::BTreeMap;
+use vestibule_engine::{SinkView, Timestamp};
+
+type BySink<T> = Family<[(&'static str, String); 1], T>;
+
+#[derive(Clone, Default)]
+pub(crate) struct Metrics {
+    delivered: BySink<Counter>,
+    failures: BySink<Counter>,
+    parked: BySink<Counter>,
+    dropped: BySink<Counter>,
+}
+
+fn add(counters: &BySink<Counter>, sink: &str, count: usize) {
+    counters.get_or_create(&[("sink", sink.to_owned())]).inc_by(count as u64);
+}
+
+impl Metrics {
+    pub(crate) fn sent(&self, sink: &str, count: usize, has_failed: bool) {
+        add(&self.delivered, sink, count);
+        add(&self.failures, sink, has_failed.into());
+    }
+
+    pub(crate) fn parked(&self, sink: &str, count: usize) {
+        add(&self.parked, sink, count);
+    }
+
+    pub(crate) fn dropped(&self, sink: &str, count: usize) {
+        add(&self.dropped, sink, count);
+    }
+
+    /// All of it as OpenMetrics. `sinks` are those of all groups that have answered.
+    pub(crate) fn text(&self, sinks: &[SinkView], now: Timestamp, leases: u32, silent: usize) -> String {
+        let mut registry = Registry::with_prefix("vestibule_relay");
+        registry.register("delivered", "Deliveries that have arrived", self.delivered.clone());
+        registry.register("failures", "Tries that have failed", self.failures.clone());
+        registry.register("parked", "Deliveries that were parked", self.parked.clone());
+        registry.register("dropped", "Webhooks that there was no room to park", self.dropped.clone());
+        let mut sums: BTreeMap<&str, [u64; 3]> = BTreeMap::new();
+        for view in sinks {
+            let [delay, parked, given_up] = sums.entry(&view.sink).or_default();
+            *delay = (*delay).max(view.waits_since.map_or(0, |since| now.0.saturating_sub(since.0) / 1_000));
+            (*parked, *given_up) = (*parked + view.parked, *given_up + view.given_up);
+        }
+        let gauges = [
+            ("delay_seconds", "The age of the oldest event that is neither delivered nor parked"),
+            ("dead_letters", "Deliveries that are parked now"),
+            ("given_up", "Those of them that are not tried again by themselves"),
+        ];
+        for (index, (name, help)) in gauges.into_iter().enumerate() {
+            let gauges = BySink::<Gauge>::default();
+            sums.iter().for_each(|(sink, all)| {
+                _ = gauges.get_or_create(&[("sink", (*sink).to_owned())]).set(all[index] as i64)
+            });
+            registry.register(name, help, gauges);
+        }
+        for (name, help, value) in [
+            ("leases", "Sinks of groups that this relay serves now", i64::from(leases)),
+            ("groups_silent", "Groups that gave no answer for these figures", silent as i64),
+        ] {
+            let gauge = Gauge::<i64>::default();
+            gauge.set(value);
+            registry.register(name, help, gauge);
+        }
+        let mut text = String::new();
+        // Writing to a string cannot fail.
+        let _ = encode(&mut text, &registry);
+        text
+    }
+}

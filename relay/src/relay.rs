@@ -1,0 +1,107 @@
+//! The relay as the outside sees it.
+
+use crate::context::{Context, PAUSE};
+use crate::courier::Courier;
+use crate::follow::{Post, stand_by};
+use crate::metrics::Metrics;
+use crate::starts::tell_starts;
+use futures::future::join_all;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU32, Ordering};
+use std::time::Duration;
+use tokio::sync::watch;
+use tokio::task::JoinSet;
+use tokio::time::sleep;
+use vestibule_cluster::seams::{Clock, IdSource};
+use vestibule_cluster::{Cluster, ClusterCalls, Consistency};
+use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId, SinksView};
+
+/// How long a lane may fail before it is parked, unless the settings say otherwise.
+pub const PARK_AFTER: Duration = Duration::from_secs(60);
+/// How often the directory is asked whether there are more groups.
+const GROUPS_AGAIN: Duration = Duration::from_secs(10);
+
+/// One relay. It keeps nothing that matters: any number run side by side, and any of them may die.
+pub struct Relay {
+    context: Arc<Context>,
+    couriers: Vec<Arc<dyn Courier>>,
+    /// How many shard groups it knows of.
+    groups: AtomicU32,
+}
+
+/// Calls to a cluster, with the patience that fits a lease: several must fit into one.
+pub fn calls(cluster: Arc<dyn Cluster>) -> ClusterCalls {
+    ClusterCalls::new(cluster, Arc::new(()), Duration::from_secs(3), Duration::from_secs(2))
+}
+
+impl Relay {
+    /// A relay for these couriers. It does nothing before it [runs](Self::run).
+    pub fn new(
+        cluster: ClusterCalls,
+        clock: Arc<dyn Clock>,
+        ids: Arc<dyn IdSource>,
+        couriers: Vec<Arc<dyn Courier>>,
+        park_after: Duration,
+    ) -> Self {
+        let (metrics, leases, stop) = (Metrics::default(), AtomicU32::new(0), watch::Sender::new(false));
+        let context = Arc::new(Context { cluster, clock, ids, metrics, park_after, leases, stop });
+        Self { context, couriers, groups: AtomicU32::new(0) }
+    }
+
+    /// Serves all sinks of all groups until `stop`. Then it lets sends end for some seconds, and gives its leases back.
+    pub async fn run(&self, stop: impl Future<Output = ()>) {
+        let mut posts = JoinSet::new();
+        tokio::select! {
+            biased;
+            () = stop => {}
+            () = self.find_groups(&mut posts) => {}
+            () = tell_starts(Arc::clone(&self.context)) => {}
+        }
+        self.context.stop.send_replace(true);
+        while posts.join_next().await.is_some() {}
+    }
+
+    async fn find_groups(&self, posts: &mut JoinSet<()>) {
+        loop {
+            let answer = self.context.cluster.ask_directory(&DirectoryQuery::Groups, Consistency::AppliedMin(0)).await;
+            let count = if let Ok(DirectoryAnswer::Groups(groups)) = answer { groups.len() as u32 } else { 0 };
+            for group in (self.groups.fetch_max(count, Ordering::Relaxed) + 1..=count).map(GroupId) {
+                for courier in &self.couriers {
+                    posts.spawn(stand_by(Post {
+                        context: Arc::clone(&self.context),
+                        courier: Arc::clone(courier),
+                        group,
+                    }));
+                }
+            }
+            sleep(if count == 0 { PAUSE } else { GROUPS_AGAIN }).await;
+        }
+    }
+
+    /// The names of its sinks.
+    pub fn sinks(&self) -> Vec<&str> {
+        self.couriers.iter().map(|courier| courier.sink()).collect()
+    }
+
+    /// Whether every group keeps its events for all sinks of this relay.
+    pub async fn is_ready(&self) -> bool {
+        let has_all =
+            |view: &SinksView| self.couriers.iter().all(|it| view.sinks.iter().any(|sink| sink.sink == it.sink()));
+        let views = self.views().await;
+        !views.is_empty() && views.iter().all(|view| view.as_ref().is_some_and(has_all))
+    }
+
+    /// Its metrics as OpenMetrics. Delays and dead letters are those of the whole cluster, as of now.
+    pub async fn metrics(&self) -> String {
+        let (views, context) = (self.views().await, &self.context);
+        let silent = views.iter().filter(|view| view.is_none()).count();
+        let sinks: Vec<_> = views.into_iter().flatten().flat_map(|view| view.sinks).collect();
+        context.metrics.text(&sinks, context.clock.now(), context.leases.load(Ordering::Relaxed), silent)
+    }
+
+    async fn views(&self) -> Vec<Option<SinksView>> {
+        let view =
+            async |group| self.context.cluster.sinks(GroupId(group), None, Consistency::AppliedMin(0)).await.ok();
+        join_all((1..=self.groups.load(Ordering::Relaxed)).map(view)).await
+    }
+}

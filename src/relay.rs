@@ -1,0 +1,160 @@
+//! `vestibule relay`: sends mail, webhooks and events for a cluster. The demo runs one too.
+
+use crate::cli::Nodes;
+use crate::{asked_to_stop, metrics, security};
+use anyhow::{Context, ensure};
+use axum::Router;
+use axum::extract::State;
+use axum::http::Uri;
+use axum::routing::get;
+use clap::Args;
+use std::io::Read;
+use std::net::SocketAddr;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+use std::sync::Arc;
+use vestibule_cluster::GrpcCluster;
+use vestibule_letters::{Mailbox, OwnHosts, Reader, Writer};
+use vestibule_raft::seams::{IdSource, SystemClock, SystemIds};
+use vestibule_relay::{Bounces, Outlets, Relay, Settings};
+
+/// The longest settings file, in bytes.
+const FILE_LEN_MAX: u64 = 1 << 20;
+
+#[derive(Debug, Args)]
+pub(crate) struct RelayArgs {
+    #[command(flatten)]
+    nodes: Nodes,
+    /// Public address of the pages, such as `https://tickets.example`: links in mails begin with it.
+    #[arg(long, env = "VESTIBULE_PUBLIC_URL", value_name = "URL", value_parser = origin)]
+    public_url: String,
+    #[command(flatten)]
+    file: RelayFile,
+    #[command(flatten)]
+    hosts: WebhookHosts,
+    /// Address on which to serve `/metrics`, `/health/live` and `/health/ready` over HTTP. Not served by default.
+    #[arg(long, env = "VESTIBULE_METRICS")]
+    metrics: Option<SocketAddr>,
+    /// Allow `--metrics` to listen beyond this machine, in plain text: anybody who reaches the port can read them.
+    #[arg(long, env = "VESTIBULE_INSECURE_METRICS", requires = "metrics")]
+    insecure_metrics: bool,
+}
+
+/// Where a relay sends.
+#[derive(Debug, Clone, Args)]
+pub(crate) struct RelayFile {
+    /// A file (TOML) with the mail server, brokers, and services for SMS and push. See `docs/operations/relay.md`. Webhooks
+    /// need none.
+    #[arg(long, env = "VESTIBULE_RELAY", value_name = "FILE")]
+    relay: Option<PathBuf>,
+}
+
+/// The exceptions to the rule that webhooks go only to the public internet.
+#[derive(Debug, Clone, Default, Args)]
+pub(crate) struct WebhookHosts {
+    /// Hosts of your own network to which organisers may send webhooks: `shop.internal,10.0.0.7`. Every organiser can then
+    /// call them. Gateways and relays need the same.
+    #[arg(long, env = "VESTIBULE_WEBHOOK_HOSTS", value_name = "HOSTS", value_delimiter = ',')]
+    webhook_hosts: Vec<String>,
+}
+
+impl WebhookHosts {
+    pub(crate) fn own(&self) -> OwnHosts {
+        OwnHosts(self.webhook_hosts.iter().map(|host| host.trim().to_owned()).collect())
+    }
+}
+
+fn origin(text: &str) -> Result<String, &'static str> {
+    let is_origin = |url: &Uri| {
+        let has_host = url.authority().is_some_and(|it| !it.host().is_empty() && !it.as_str().contains('@'));
+        matches!(url.scheme_str(), Some("http" | "https")) && has_host && url.path() == "/" && url.query().is_none()
+    };
+    text.parse()
+        .ok()
+        .filter(is_origin)
+        .map(|_| text.to_owned())
+        .ok_or("it is no address such as https://tickets.example, without a path")
+}
+
+impl RelayFile {
+    fn wrong(&self) -> String {
+        format!("the relay's settings in {} cannot be used", self.relay.as_deref().unwrap_or(Path::new("")).display())
+    }
+
+    pub(crate) fn settings(&self) -> anyhow::Result<Settings> {
+        let Some(path) = &self.relay else { return Ok(Settings::default()) };
+        let read = || {
+            let mut text = String::new();
+            std::fs::File::open(path)?.take(FILE_LEN_MAX + 1).read_to_string(&mut text)?;
+            ensure!(text.len() as u64 <= FILE_LEN_MAX, "it is longer than {FILE_LEN_MAX} bytes");
+            Ok(Settings::read(&text)?)
+        };
+        read().with_context(|| self.wrong())
+    }
+}
+
+/// A relay, and its reader of bounces.
+pub(crate) struct Running {
+    pub(crate) relay: Relay,
+    bounces: Option<Bounces>,
+}
+
+impl Running {
+    /// Checks the settings, and connects to nothing yet.
+    pub(crate) fn new(
+        cluster: Arc<GrpcCluster>,
+        origin: &str,
+        file: &RelayFile,
+        hosts: OwnHosts,
+        mailbox: Option<Arc<Mailbox>>,
+    ) -> anyhow::Result<Arc<Self>> {
+        let (cluster, clock, ids) = (vestibule_relay::calls(cluster), Arc::new(SystemClock), Arc::new(SystemIds));
+        let writer = Arc::new(Writer::new(Arc::new(Reader::new(cluster.clone(), clock.clone(), ids.clone())), origin));
+        let Outlets { couriers, park_after, bounces } =
+            file.settings()?.outlets(&writer, hosts, mailbox).with_context(|| file.wrong())?;
+        Ok(Arc::new(Self { relay: Relay::new(cluster, clock, ids, couriers, park_after), bounces }))
+    }
+
+    pub(crate) async fn run(self: Arc<Self>, stop: impl Future<Output = ()>) {
+        let bounces = async {
+            match &self.bounces {
+                Some(bounces) => bounces.run().await,
+                None => std::future::pending().await,
+            }
+        };
+        tokio::select! {
+            () = self.relay.run(stop) => {}
+            () = bounces => {}
+        }
+    }
+}
+
+pub(crate) async fn run(args: RelayArgs) -> anyhow::Result<ExitCode> {
+    let cluster = security::cluster(&args.nodes)?;
+    cluster.tell_of_isolation();
+    cluster.shuffle(SystemIds.draw() as u64);
+    let running = Running::new(cluster, &args.public_url, &args.file, args.hosts.own(), None)?;
+    let asked_to_stop = asked_to_stop()?;
+    if let Some(address) = args.metrics {
+        ensure!(
+            address.ip().is_loopback() || args.insecure_metrics,
+            "--metrics {address} can be reached from other machines, in plain text: allow that with --insecure-metrics"
+        );
+        let listener =
+            tokio::net::TcpListener::bind(address).await.with_context(|| format!("cannot listen on {address}"))?;
+        tokio::spawn(metrics::serve_router(listener, router(Arc::clone(&running))));
+    }
+    tracing::info!(sinks = running.relay.sinks().join(", "), "the relay is up");
+    running.run(asked_to_stop).await;
+    Ok(ExitCode::SUCCESS)
+}
+
+fn router(running: Arc<Running>) -> Router {
+    let figures = async |State(running): State<Arc<Running>>| metrics::open_metrics(running.relay.metrics().await);
+    let ready = async |State(running): State<Arc<Running>>| {
+        metrics::readiness(
+            (!running.relay.is_ready().await).then_some("not every group keeps its events for this relay yet"),
+        )
+    };
+    Router::new().route("/metrics", get(figures)).route("/health/ready", get(ready)).with_state(running)
+}

@@ -1,0 +1,199 @@
+//! Mail and webhooks: what pages promise where they are sent, and the pages about them.
+
+use super::details::{like, with};
+use super::{OPENING, Sample, moment, show};
+use vestibule_web::View;
+use vestibule_web::views::{Awaited, EndpointRow, Forms, LaneRow, MailRow, Noted, PostPage, Relayed, SinkRow, TryRow};
+
+const KINDS: [&str; 7] = ["turn", "transfer", "tickets", "reminder", "moved", "canceled", "refund"];
+
+fn relayed(mail: bool, sms: bool) -> Relayed {
+    let mut relayed = Relayed::default();
+    (relayed.mail, relayed.sms, relayed.webhooks, relayed.mailbox) = (mail, sms, mail, mail && sms);
+    relayed
+}
+
+fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&str>) -> Forms {
+    let mut forms = Forms::default();
+    forms.values = values.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect();
+    forms.wrong = wrong.iter().map(|&(name, why)| (name.to_owned(), why)).collect();
+    forms.done = done.map(str::to_owned);
+    forms
+}
+
+/// Adds a page. Where its name ends in `-unsent`, no relay runs.
+fn add(samples: &mut Vec<Sample>, name: &str, page: PostPage) {
+    let (sample, is_sent) = (like(samples, "home", &format!("post-{name}")), !name.ends_with("-unsent"));
+    (sample.view, sample.details.relayed) = (View::Post(page), relayed(is_sent, is_sent));
+}
+
+pub(super) fn add_all(samples: &mut Vec<Sample>) {
+    let promises = |it: &&Sample| {
+        let is_named = ["order-tickets-linked", "checkout"].contains(&&*it.name);
+        is_named
+            || matches!(it.view, View::ChangeShow(_))
+            || matches!(it.details.pay.awaited, Some(Awaited::Transfer { .. }))
+    };
+    for base in samples.iter().filter(promises).map(|it| it.name.clone()).collect::<Vec<_>>() {
+        with(samples, &base, "mailed").relayed = relayed(true, true);
+    }
+    for (what, mail, sms) in [("mail", true, false), ("sms", false, true), ("both", true, true)] {
+        with(samples, "queue-waiting", what).relayed = relayed(mail, sms);
+    }
+    let order = samples
+        .iter()
+        .find(|it| matches!(&it.view, View::HouseOrder(order) if order.left.is_some()))
+        .map(|it| it.name.clone());
+    let details = with(samples, &order.expect("an order has tickets"), "bounced");
+    (details.relayed, details.office.is_resent) = (relayed(true, false), true);
+    details.office.bounce = Some("550 5.1.1 User unknown".to_owned());
+    let note = |what: &str| Noted {
+        what: what.to_owned(),
+        amount: None,
+        text: "buyer@example.org".to_owned(),
+        at: moment(OPENING),
+        after: 1,
+    };
+    details.office.notes = vec![note("resent"), note("bounced")];
+    of_mail(samples);
+    of_webhooks(samples);
+    of_operators(samples);
+}
+
+fn of_mail(samples: &mut Vec<Sample>) {
+    let contact = |forms| PostPage::Contact { show: show(), ticket: "ticket_13".to_owned(), forms };
+    add(samples, "contact", contact(forms(&[], &[], Some("1"))));
+    add(
+        samples,
+        "contact-wrong",
+        contact(forms(&[("email", "a"), ("phone", "0")], &[("email", "own-email"), ("phone", "mobile")], None)),
+    );
+    let mut saved = forms(&[("email", "buyer@example.org")], &[], None);
+    saved.saved.clone_from(&saved.values);
+    add(samples, "contact-saved", contact(saved));
+
+    let kinds = KINDS.map(|kind| (kind, if kind == "tickets" { vec!["en"] } else { Vec::new() })).to_vec();
+    add(
+        samples,
+        "mails-unsent",
+        PostPage::Mails { forms: forms(&[("colour", "#7a1f3d")], &[], Some("colour")), kinds },
+    );
+    let words = [("subject", "Your tickets for {show}"), ("text", "Hello {name},\n\nthe car park is closed.")];
+    for (name, wrong, done) in [
+        ("wording", &[][..], "wording"),
+        ("wording-reset", &[], "reset"),
+        ("wording-wrong", &[("text", "placeholder")], "trial"),
+    ] {
+        add(
+            samples,
+            name,
+            PostPage::Wording {
+                kind: "tickets",
+                written_in: "en",
+                is_own: true,
+                forms: forms(&words, wrong, Some(done)),
+            },
+        );
+    }
+    for (name, asks, left) in [("messages", false, 19), ("messages-asks", true, 19), ("messages-none", false, 0)] {
+        let sent = vec![(moment(OPENING), words[0].1.to_owned(), words[1].1.to_owned())];
+        let forms = forms(&words, &[], (left == 0).then_some("message"));
+        add(samples, name, PostPage::Messages { show: show(), forms, orders: 412, asks, sent, left });
+    }
+    let mail = MailRow {
+        id: "1-2".to_owned(),
+        from: "Theatre Royal".to_owned(),
+        to: "buyer@example.org".to_owned(),
+        subject: "Your tickets".to_owned(),
+        at: moment(OPENING),
+    };
+    let open = Some((mail.clone(), "Thank you.".to_owned(), vec!["tickets-1-0001.pdf".to_owned()]));
+    add(samples, "mailbox", PostPage::Mailbox { mails: vec![mail], open });
+    add(samples, "mailbox-empty", PostPage::Mailbox { mails: Vec::new(), open: None });
+}
+
+fn of_webhooks(samples: &mut Vec<Sample>) {
+    let url = "https://shop.example/hooks/tickets";
+    let endpoint = |state| EndpointRow {
+        id: "endpoint_1".to_owned(),
+        url: url.to_owned(),
+        events: vec!["orders.*".to_owned()],
+        state,
+    };
+    let names =
+        ["orders.*", "payments.*", "showtimes.*", "inventory.*", "queue.*", "waitlist.*", "*", "orders.completed"];
+    let types = || names.map(|name| (name.to_owned(), name == "orders.*")).to_vec();
+    let wrong = forms(&[("url", "ftp://")], &[("url", "url"), ("events", "events")], None);
+    add(
+        samples,
+        "endpoints-unsent",
+        PostPage::Endpoints { endpoints: Vec::new(), forms: wrong, types: types(), has_room: true },
+    );
+    let endpoints = vec![endpoint("on"), endpoint("gone")];
+    add(
+        samples,
+        "endpoints",
+        PostPage::Endpoints { endpoints, forms: forms(&[], &[], Some("removed")), types: types(), has_room: false },
+    );
+    let tried = |is_delivered| TryRow {
+        id: "1-42-0".to_owned(),
+        event: "5f3a9c01d2e4b687-42".to_owned(),
+        kind: "orders.completed".to_owned(),
+        at: moment(OPENING),
+        took: 84,
+        is_delivered,
+        said: format!("it answered {}", if is_delivered { 204 } else { 503 }),
+    };
+    for (done, state) in [
+        ("saved", "on"),
+        ("tested", "on"),
+        ("failed", "gone"),
+        ("pending", "failing"),
+        ("sending", "on"),
+        ("dropped", "byHand"),
+    ] {
+        let is_new = done == "saved";
+        let page = PostPage::Endpoint {
+            endpoint: endpoint(state),
+            forms: forms(&[("url", url)], &[], Some(done)),
+            types: types(),
+            secret: is_new.then(|| "whsec_c2FtcGxlIG9ubHk=".to_owned()),
+            former_until: is_new.then(|| moment(OPENING)),
+            waiting: if done == "sending" { 12 } else { 0 },
+            next_at: Some(moment(OPENING)),
+            log: if is_new { Vec::new() } else { vec![tried(false), tried(true)] },
+        };
+        add(samples, &format!("endpoint-{done}"), page);
+    }
+}
+
+fn of_operators(samples: &mut Vec<Sample>) {
+    let sink = |name: &str, delay, parked| SinkRow { name: name.to_owned(), delay, parked, given_up: parked / 4 };
+    let lane = |len, next_at| LaneRow {
+        id: "1-0-1-0-42-0".to_owned(),
+        sink: "broker:books".to_owned(),
+        about: vec!["showtime_13".to_owned()],
+        kind: "orders.completed".to_owned(),
+        since: moment(OPENING),
+        len,
+        why: "it cannot be reached: connection refused".to_owned(),
+        next_at,
+    };
+    for (name, sinks, lanes, done) in [
+        (
+            "parked",
+            vec![sink("broker:books", 0, 4), sink("mail", 1, 0)],
+            vec![lane(1, None), lane(3, Some(moment(OPENING)))],
+            Some(("retried", 2)),
+        ),
+        ("late", vec![sink("mail", 600, 0)], Vec::new(), None),
+        ("well", vec![sink("mail", 0, 0)], Vec::new(), Some(("dropped", 4))),
+        ("none", Vec::new(), Vec::new(), Some(("removed", 1))),
+    ] {
+        add(
+            samples,
+            &format!("deliveries-{name}"),
+            PostPage::Deliveries { sinks, lanes, silent: u64::from(name == "late"), done },
+        );
+    }
+}

@@ -1,0 +1,223 @@
+## What buyers read where mail is sent
+
+pay-email-mailed = Hierhin senden wir Ihre Karten. Wir schreiben Ihnen nur zu dieser Bestellung.
+order-show-door = Zeigen Sie am Einlass diese Codes, auf dem Handy oder auf Papier.
+order-mailed = Wir senden sie auch an { $email }.
+order-transfer-mailed = Sie erhalten diese Angaben per E-Mail, und Ihre Karten, sobald wir das Geld gebucht haben. Die Kasse findet Ihre Bestellung unter der Nummer { $number }.
+order-pdf = Als PDF herunterladen
+order-calendar = In den Kalender eintragen
+contact-offer = Sie möchten nicht zusehen?
+contact-by-mail = E-Mail, wenn Sie dran sind
+contact-by-sms = SMS, wenn Sie dran sind
+contact-by-both = E-Mail oder SMS, wenn Sie dran sind
+contact-head = Nachricht, wenn Sie dran sind
+contact-why = Wir senden Ihnen einen Link, der Ihren Platz auf jedem Gerät öffnet. Wir nutzen Ihre Angaben für nichts anderes und löschen sie einen Tag nach der Vorstellung.
+contact-phone = Handynummer
+contact-phone-hint = Mit Ländervorwahl, etwa +49. Nummern im Ausland erreichen wir möglicherweise nicht.
+contact-button = Benachrichtigen Sie mich
+contact-change = Änderung speichern
+contact-remove = Nicht benachrichtigen
+contact-saved = Wir schreiben an { $ways }, wenn Sie dran sind.
+contact-saved-next = Ihr Platz bleibt erhalten, wenn Sie die Seite schließen. Nachrichten können sich verspäten: Lassen Sie die Warteschlange zur Sicherheit offen.
+contact-removed = Wir schreiben Ihnen nicht. Ihr Platz bleibt erhalten.
+contact-back = Zurück zur Warteschlange
+amend-wrong-mobile = Geben Sie die Nummer mit Ländervorwahl ein, etwa +49 171 3920012.
+amend-wrong-own-email = Geben Sie eine Adresse wie name@example.com ein.
+
+## Organisers: mail
+
+post = Versand
+post-mail = E-Mail
+post-webhooks = Webhooks
+mails-head = E-Mails an Ihre Gäste
+mails-lead = Diese E-Mails werden automatisch gesendet, in der Sprache der Bestellung. Betreff und Einleitung können Sie ändern.
+mails-which = E-Mail
+mails-words = Text
+mails-own = Eigener: { $languages }
+mails-usual = Standard
+mails-messages = Um allen mit Karten zu schreiben, öffnen Sie eine Vorstellung und wählen Sie „Nachrichten“.
+mails-look = Ihr Erscheinungsbild
+amend-colour = Farbe
+amend-colour-hint = Für E-Mails und PDF-Karten. Schrift darauf wird schwarz oder weiß, je nachdem, was besser lesbar ist.
+mails-colour-button = Farbe speichern
+amend-done-colour = Die Farbe ist gespeichert.
+mails-sender = Die E-Mails tragen Ihren Namen. Antworten gehen an Ihre Adresse für Fragen, die Sie bei den Angaben zu einer Vorstellung eintragen.
+mails-all = Alle E-Mails
+mail-unsent = Es werden noch keine E-Mails gesendet.
+mail-unsent-next = Bitten Sie diejenigen, die dieses System für Sie betreiben, das einzurichten.
+mail-kind-turn = Sie sind dran
+mail-when-turn = Wenn jemand an der Reihe ist und eine Adresse hinterlassen hat
+mail-kind-transfer = Bankverbindung
+mail-when-transfer = Wenn jemand per Überweisung zahlen will
+mail-kind-tickets = Karten
+mail-when-tickets = Wenn eine Bestellung bezahlt ist
+mail-kind-reminder = Erinnerung
+mail-when-reminder = 24 Stunden vor der Vorstellung
+mail-kind-moved = Vorstellung verlegt
+mail-when-moved = Wenn Sie Tag oder Uhrzeit ändern
+mail-kind-canceled = Vorstellung abgesagt
+mail-when-canceled = Wenn Sie eine Vorstellung absagen
+mail-kind-refund = Erstattung
+mail-when-refund = Wenn Geld zurückgeht
+mail-languages = Sprache der E-Mail
+mail-in-en = Auf Englisch
+mail-in-de = Auf Deutsch
+mail-subject = Betreff
+mail-text = Text
+mail-placeholders = Das setzen wir für jeden Gast ein:
+mail-is-name = Name
+mail-is-order = Bestellnummer
+mail-is-show = Titel
+mail-is-date = Tag und Uhrzeit
+mail-is-venue = Spielstätte
+mail-is-house = Ihr Name
+amend-wrong-placeholder = Ein Wort in geschweiften Klammern können wir nicht einsetzen. Verwenden Sie nur die unten genannten.
+mail-save = Speichern
+mail-preview = Vorschau
+mail-reset = Standardtext verwenden
+mail-preview-title = Vorschau der E-Mail
+amend-done-wording = Gespeichert. Ihre Gäste erhalten ab jetzt diesen Text.
+amend-done-reset = Ihre Gäste erhalten wieder den Standardtext.
+mail-test = Test an sich selbst senden
+amend-to = Ihre E-Mail-Adresse
+amend-to-hint = Sie erhalten den gespeicherten Text mit Beispielkarten. Bis zu 30 Tests pro Stunde werden gesendet.
+mail-test-button = Test senden
+amend-done-trial = Der Test ist unterwegs. Wenn er nach einer Minute nicht da ist, sehen Sie im Spam-Ordner nach.
+org-part-messages = Nachrichten
+messages-head = An alle mit Karten schreiben
+messages-lead = { $count ->
+    [one] Ihre Nachricht geht an die eine Bestellung mit Karten für diesen Termin.
+   *[other] Ihre Nachricht geht an alle { $count } Bestellungen mit Karten für diesen Termin.
+}
+messages-no-adverts = Schreiben Sie, was Ihre Gäste wissen müssen. Sie können sich nicht abmelden, Werbung gehört also nicht hinein.
+messages-next = Weiter
+messages-sure = { $count ->
+    [one] An { $count } Bestellung senden?
+   *[other] An { $count } Bestellungen senden?
+}
+messages-sure-next = Sie können die Nachricht nicht zurückholen.
+messages-send = Jetzt senden
+messages-edit = Ändern
+messages-sent = Bereits gesendet
+messages-none-left = Zu diesem Termin sind keine Nachrichten mehr möglich: Er ist abgesagt, oder es waren schon 20.
+amend-done-message = Ihre Nachricht ist unterwegs.
+amend-move-mailed = Wir senden allen mit Karten den neuen Termin per E-Mail.
+amend-sure-mailed = Wir schreiben allen Gästen per E-Mail, mit Ihrem Grund. Wenn Sie die Adressen brauchen, laden Sie vorher die Gästeliste herunter: Danach ist sie leer.
+repay-mailed = Alle Gäste erhalten die Absage per E-Mail.
+office-resend = Karten noch einmal senden
+office-resent = Die Karten sind unterwegs an { $email }.
+office-bounced = Unsere E-Mail an { $email } ist nicht angekommen.
+office-bounced-next = Prüfen Sie die Adresse mit dem Gast, ändern Sie sie unten und senden Sie die Karten noch einmal. Der Mailserver meldet:
+office-note-bounced = E-Mail an { $before } nicht angekommen
+office-note-resent = Karten erneut an { $before } gesendet
+
+## Organisers: webhooks
+
+hook-lead = Ein Webhook meldet einem anderen System, etwa Ihrem Shop oder Ihrer Buchhaltung, sofort, wenn etwas verkauft oder erstattet wird. Die Adresse erhalten Sie von denen, die dieses System betreuen.
+hook-docs = Einzelheiten zum Programmieren
+hook-unsent = Es werden noch keine Webhooks gesendet.
+hook-none = Sie haben noch keine Endpunkte.
+hook-add = Endpunkt hinzufügen
+hook-add-button = Endpunkt hinzufügen
+hook-full = Mehr Endpunkte sind nicht möglich. Entfernen Sie einen, um einen anderen hinzuzufügen.
+amend-url = Adresse
+amend-url-hint = Sie beginnt mit https:// und ist öffentlich erreichbar.
+amend-wrong-url = Geben Sie eine öffentlich erreichbare Adresse ein, die mit https:// beginnt und kein Passwort enthält.
+hook-events = Was gemeldet wird
+amend-wrong-events = Kreuzen Sie mindestens eines an.
+hook-type-all = Alles
+hook-type-orders = Bestellungen
+hook-type-payments = Zahlungen und Erstattungen
+hook-type-showtimes = Verlegungen und Absagen
+hook-type-inventory = Plätze
+hook-type-queue = Die Warteschlange
+hook-type-waitlist = Die Warteliste
+hook-single = Einzelne Ereignisse
+hook-on = An
+hook-off = Aus
+hook-all = Alle Endpunkte
+hook-secret = Geheimnis
+hook-secret-now = Kopieren Sie das Geheimnis jetzt: Es wird nur einmal gezeigt. Ihr System prüft damit, dass ein Webhook von uns kommt.
+hook-off-byHand = Sie haben diesen Endpunkt abgeschaltet.
+hook-off-gone = Wir haben diesen Endpunkt abgeschaltet, weil er mit 410 geantwortet hat.
+hook-off-failing = Wir haben diesen Endpunkt abgeschaltet, weil er dauerhaft nicht funktioniert hat.
+hook-off-next = Was geschieht, solange er aus ist, erfährt er nicht.
+hook-switch-on = Einschalten
+hook-switch-off = Abschalten
+hook-waiting = { $count ->
+    [one] { $count } Ereignis wartet auf diesen Endpunkt.
+   *[other] { $count } Ereignisse warten auf diesen Endpunkt.
+}
+hook-next = Nächster Versuch: { $when }.
+hook-drop = Wartendes verwerfen
+hook-log = Letzte Zustellungen
+hook-log-empty = Bisher wurde nichts gesendet.
+hook-test = Test senden
+hook-event = Ereignis
+hook-result = Ergebnis
+hook-arrived = Zugestellt
+hook-failed = Fehlgeschlagen
+hook-replay = Erneut senden
+hook-settings = Einstellungen
+hook-renew = Neues Geheimnis erzeugen
+hook-renew-how = 24 Stunden lang tragen Webhooks beide Signaturen. So kann Ihr System ohne Lücke umstellen.
+hook-leaked = Das alte ist bekannt geworden: sofort nicht mehr verwenden
+hook-former = Das alte Geheimnis signiert noch bis { $when }.
+hook-remove = Endpunkt entfernen
+hook-remove-lost = Er erhält nichts mehr, auch nicht, was noch wartet. Das lässt sich nicht rückgängig machen.
+amend-done-removed = Der Endpunkt ist entfernt.
+hook-done-saved = Gespeichert.
+hook-done-tested = Der Test wurde zugestellt.
+hook-done-failed = Der Test ist fehlgeschlagen. Den Grund nennt die Liste unten.
+hook-done-pending = Der Test hat noch kein Ergebnis. Laden Sie die Seite gleich noch einmal.
+hook-done-sending = Wir senden jetzt. Laden Sie die Seite gleich noch einmal, um das Ergebnis zu sehen.
+hook-done-dropped = Was gewartet hat, ist verworfen.
+
+## Operators
+
+dead = Zustellungen
+dead-head = { $count ->
+    [one] { $count } Zustellung ist geparkt
+   *[other] { $count } Zustellungen sind geparkt
+}
+dead-head-well = Alles wird zugestellt
+dead-head-late = Zustellungen verspäten sich
+dead-head-none = Es lief noch kein Relay
+dead-start = E-Mails, Webhooks und Ereignisse für Broker sendet
+dead-late = Ereignisse warten auf { $sinks }. Entweder bedient sie kein Relay, oder der Empfänger ist langsam.
+dead-silent = { $count ->
+    [one] Eine Gruppe hat nicht geantwortet und fehlt in diesen Zahlen.
+   *[other] { $count } Gruppen haben nicht geantwortet und fehlen in diesen Zahlen.
+}
+dead-sink = Senke
+dead-delay = Verzögerung
+dead-parked = Geparkt
+dead-given-up = Aufgegeben
+dead-do = Aktionen
+dead-why = Grund
+dead-letters = Unzustellbares
+dead-letters-what = Jede Zeile ist eine fehlgeschlagene Zustellung mit denen, die dahinter warten. Je Senke werden bis zu 50 Zeilen gezeigt.
+dead-retry = Jetzt versuchen
+dead-retry-all = Alle jetzt versuchen
+dead-drop = Verwerfen
+dead-drop-all = Alle verwerfen
+dead-skip = Nur die erste verwerfen
+dead-drop-lost = Was verworfen ist, wird nie gesendet.
+dead-drop-sure = { $count } endgültig verwerfen
+dead-remove = Senke entfernen
+dead-remove-lost = Nur wenn kein Relay sie mehr bedienen soll. Was auf sie wartet, wird nie gesendet.
+dead-done-retried = Sie werden jetzt versucht. Laden Sie die Seite gleich noch einmal.
+dead-done-dropped = Verworfen: { $count }.
+dead-done-removed = Die Senke ist entfernt.
+
+## The mailbox of the demo
+
+mailbox = Postfach
+mailbox-lead = Diese Demo versendet keine E-Mails. Sie bewahrt die letzten 500 hier auf, an wen auch immer sie gehen.
+mailbox-again = Nach neuer Post sehen
+mailbox-instead = In dieser Demo landen E-Mails in einem Postfach im Browser.
+mailbox-open = Postfach öffnen
+mailbox-from-to = Von { $from } an { $to }
+mailbox-text = Als reiner Text
+mailbox-empty = Noch keine Post.
+mailbox-buy = Karte kaufen
