@@ -1,5 +1,7 @@
 # What CI runs, one recipe a check. `just` alone lists them.
 
+target := env("CARGO_TARGET_DIR", "target")
+
 default:
     @just --list
 
@@ -39,13 +41,18 @@ long:
     cargo test --locked --test bad_days
     cargo test --locked --tests -- --ignored long_
 
-# Uses the build of `test`: built alone, the simulator would get other features and new builds of its dependencies.
-# Simulated clusters: first whether a seed is one run byte for byte, then runs with faults, then the example.
-sim seeds="60" twice="3": build
-    {{env('CARGO_TARGET_DIR', 'target')}}/debug/vestibule-sim meta --seeds {{twice}}
-    {{env('CARGO_TARGET_DIR', 'target')}}/debug/vestibule-sim sweep --seeds {{seeds}} --jobs 2 --minutes 7 --seed-seconds 900
-    {{env('CARGO_TARGET_DIR', 'target')}}/debug/examples/kiosk run --scenario sim/examples/kiosk.txt
-    KIOSK_FORGETS=1 {{env('CARGO_TARGET_DIR', 'target')}}/debug/examples/kiosk run --scenario sim/examples/kiosk.txt | grep 'FAILED violation: one each'
+# Optimised, the simulator is ten times as fast. Built one by one, the two would get other features and two builds of what they share.
+[private]
+optimised:
+    cargo build --release --locked -q -p vestibule-sim -p vestibule-guard --bins
+
+# Simulated clusters: first whether a seed is one run byte for byte, then runs with faults, all scenarios, and the example.
+sim seeds="60" twice="3": optimised build
+    {{target}}/release/vestibule-sim meta --seeds {{twice}}
+    {{target}}/release/vestibule-sim sweep --seeds {{seeds}} --jobs 2 --minutes 7 --seed-seconds 900
+    ls sim/scenarios/*.txt | xargs -n 1 -P 2 {{target}}/release/vestibule-sim run --scenario
+    {{target}}/debug/examples/kiosk run --scenario sim/examples/kiosk.txt
+    KIOSK_FORGETS=1 {{target}}/debug/examples/kiosk run --scenario sim/examples/kiosk.txt | grep 'FAILED violation: one each'
 
 # Switches on one planted bug after another, in a copy, and demands that the simulator catches it. Not part of `ci`.
 mutants seeds="92":
@@ -82,8 +89,8 @@ advisories:
     cargo deny --locked check advisories
 
 # Counts the instructions of four requests, and compares them with the baseline. `just guard --write` renews that.
-guard *options:
-    cargo run --release --locked -q -p vestibule-guard -- {{options}}
+guard *options: optimised
+    {{target}}/release/vestibule-guard {{options}}
 
 cluster_bench := "cargo bench --locked -p vestibule -p vestibule-benches --bench cluster --"
 
@@ -106,6 +113,10 @@ bench-night *options:
 # Memory and time at ten times the usual size.
 bench-growth *options:
     {{cluster_bench}} growth {{options}}
+
+# The speed of a sale with a relay whose receivers are killed, slow, wrong and full, against one without.
+bench-relay *options:
+    {{cluster_bench}} relay {{options}}
 
 # Benchmarks, with their baselines in the same run.
 bench:

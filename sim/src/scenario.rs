@@ -2,7 +2,7 @@
 //!
 //! A seed draws its options and faults, so it tests something else as soon as the code draws one more number. A
 //! scenario fixes its faults and keeps testing the same thing. So a bug that a seed has found is kept as a scenario, or
-//! as a test next to the faulty code. Every file in `sim/scenarios/` is built in, and `just long` plays all.
+//! as a test next to the faulty code. Every file in `sim/scenarios/` is built in, and `just sim` plays all.
 
 mod planning;
 mod script;

@@ -232,8 +232,8 @@ fn messages(source: &str) -> Vec<String> {
 #[test]
 fn every_warning_and_error_stands_in_the_runbook() {
     let page = include_str!("../../docs/operations/messages.md");
-    let sources =
-        ["src", "cluster/src", "raft/src", "gateway/src"].map(|part| Path::new(env!("CARGO_MANIFEST_DIR")).join(part));
+    let sources = ["src", "cluster/src", "raft/src", "gateway/src", "relay/src"]
+        .map(|part| Path::new(env!("CARGO_MANIFEST_DIR")).join(part));
     let sources =
         sources.iter().flat_map(|part| files(part)).filter(|file| file.extension().is_some_and(|end| end == "rs"));
     let mut count = 0;
