@@ -5,9 +5,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 /// How somebody in line hears of their turn. Each way works only where the operator has set it up.
-#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-pub struct ContactBody {
+pub struct ContactInput {
     #[schema(max_length = 254)]
     pub email: Option<String>,
     /// For an SMS, with its country: `+447700900123`.
@@ -15,6 +15,14 @@ pub struct ContactBody {
     pub phone: Option<String>,
     /// What the operator's service for push messages knows the device by.
     #[schema(max_length = 500)]
+    pub push: Option<String>,
+}
+
+/// How somebody in line hears of their turn, as it is stored.
+#[derive(Debug, Default, Serialize, ToSchema)]
+pub struct ContactBody {
+    pub email: Option<String>,
+    pub phone: Option<String>,
     pub push: Option<String>,
 }
 

@@ -48,6 +48,7 @@ pub struct EndpointBody {
     pub created_at: Time,
     /// Only in the answer that makes it.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     pub secret: Option<String>,
     /// Until when the secret before signs too.
     pub former_secret_until: Option<Time>,

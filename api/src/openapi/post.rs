@@ -2,7 +2,7 @@
 
 use super::call::{Call, Group, call, file, flag};
 use crate::bodies::mail::{
-    BounceList, ColourInput, ContactBody, HolderMessageList, MailsBody, TrialMailInput, WordingInput,
+    BounceList, ColourInput, ContactBody, ContactInput, HolderMessageList, MailsBody, TrialMailInput, WordingInput,
 };
 use crate::bodies::webhooks::{
     DeadLettersBody, DeliveryBody, DeliveryList, EndpointBody, EndpointInput, EndpointList, EndpointPatch, MendInput,
@@ -47,7 +47,7 @@ fn mail() -> Vec<Call> {
         call("setContact", "POST /showtimes/{showtime}/queue/entries/{ticket}/contact", "Asks for a message when the ticket is called.")
             .about("It needs an access token, and replaces the last contact; an empty one removes that. A day after the show it is removed anyway.")
             .takes_key()
-            .takes::<ContactBody>(json!({"email": "buyer@example.org"}))
+            .takes::<ContactInput>(json!({"email": "buyer@example.org"}))
             .gives::<ContactBody>(200, "The ways, as they are stored")
             .refuses(&[Code::OutOfBounds, Code::NotRelayed, Code::QueueFull]),
         call("getMails", "GET /mails", "Gives the words and the colour of your mails.").gives::<MailsBody>(200, "All of them"),

@@ -15,8 +15,8 @@ use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::mail::{
-    BounceBody, BounceList, ColourInput, ContactBody, HolderMessageBody, HolderMessageList, MailsBody, TrialMailInput,
-    WordingBody, WordingInput,
+    BounceBody, BounceList, ColourInput, ContactBody, ContactInput, HolderMessageBody, HolderMessageList, MailsBody,
+    TrialMailInput, WordingBody, WordingInput,
 };
 use vestibule_api::time::Time;
 use vestibule_engine::{Contact, HolderMessage, OrderId, ShowtimeId, TicketId};
@@ -76,7 +76,7 @@ pub(super) async fn set_contact(
     caller: Caller,
     key: IdempotencyKey,
     ReaderLanguage(language): ReaderLanguage,
-    Body(input): Body<ContactBody>,
+    Body(input): Body<ContactInput>,
 ) -> Answer {
     let ways = Ways { email: input.email.as_deref(), phone: input.phone.as_deref(), push: input.push.as_deref() };
     let done = desk.leave_contact(caller, in_line_of(showtime, ticket)?, &key, ways, language).await?;
