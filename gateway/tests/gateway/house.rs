@@ -3,6 +3,8 @@
 use crate::support;
 use crate::support::World;
 use crate::support::browser::{Browser, ORIGIN, signed_in};
+use crate::support::post::{Post, Receiver};
+use crate::support::shop::text;
 use http::StatusCode;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -133,7 +135,7 @@ async fn what_is_done_to_a_line_can_be_undone() {
 }
 
 /// A valid body for this call, if it needs one.
-fn body_of(right: &Right, event: &str, venue: &str) -> Value {
+fn body_of(right: &Right, event: &str, venue: &str, hook: &str) -> Value {
     match (right.method, right.path.strip_prefix("/api/v1").unwrap_or(right.path)) {
         ("POST", "/venues") => support::venue(),
         ("POST", "/events") => json!({"title": "Macbeth"}),
@@ -164,14 +166,23 @@ fn body_of(right: &Right, event: &str, venue: &str) -> Value {
         ("POST", "/orders/{order}/transfers") => json!({"amount": support::eur(100)}),
         ("POST", "/orders/{order}/own-refunds") => json!({"amount": support::eur(100), "way": "cash"}),
         ("POST", "/showtimes/{showtime}/transfer") => json!({"days": 7, "until": "2026-12-20T00:00:00Z"}),
+        ("PATCH", "/mails") => json!({"colour": "#7a1f3d"}),
+        ("POST", "/mails/{kind}/{language}" | "/showtimes/{showtime}/messages") => {
+            json!({"subject": "Hi", "text": "Hello"})
+        }
+        ("POST", "/mails/{kind}/{language}/test") => json!({"email": "office@theatre.example"}),
+        ("POST", "/webhook-endpoints") => json!({"url": hook, "events": ["waitlist.*"]}),
+        ("PATCH", "/webhook-endpoints/{endpoint}") => json!({}),
         _ => Value::Null,
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn two_houses_never_see_each_other() {
-    let world = world();
-    let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
+    let (post, hook) = (Post::open().await, Receiver::start().await.url("/shop"));
+    let (world, showtime) = (&post.world, &post.showtime);
+    let (kept, spare) = (post.endpoint(&hook, &["waitlist.*"]).await, post.endpoint(&hook, &["waitlist.*"]).await);
+    let delivery = post.staff("POST", &format!("{}/test", kept.path), Value::Null).await.expect(StatusCode::OK);
     let guest = world.guest().await;
     let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&guest).key("hold");
     let hold = hold.json(json!({"seats": ["Stalls-A-2"]})).send().await.expect(StatusCode::CREATED);
@@ -186,11 +197,14 @@ async fn two_houses_never_see_each_other() {
 
     let mut seen = BTreeSet::new();
     for right in rights().into_iter().filter(|right| right.who == Who::House) {
-        let path = right.path.replace("{showtime}", &showtime).replace("{event}", event).replace("{venue}", venue);
+        let path = right.path.replace("{showtime}", showtime).replace("{event}", event).replace("{venue}", venue);
         let path = path
             .replace("{order}", order["orderId"].as_str().unwrap())
             .replace("{channel}", "press")
-            .replace("{step}", "house");
+            .replace("{step}", "house")
+            .replace("{kind}/{language}", "refund/en")
+            .replace("{endpoint}", if right.method == "DELETE" { &spare.id } else { &kept.id })
+            .replace("{delivery}", &text(&delivery["deliveryId"]));
         assert!(!path.contains('{'), "{path}: no value for this path parameter");
         let name = format!("{} {}", right.method, right.path);
         let ask = async |token: Option<&str>| {
@@ -199,11 +213,11 @@ async fn two_houses_never_see_each_other() {
                 call = call.token(token).key(&format!("{name} {}", &token[token.len() - 8..]));
             }
             if right.method == "POST" && path.starts_with("/organiser") {
-                let form = "key=1&order=pause&rate=5&inside=5&text=Hello";
+                let form = "key=1&order=pause&rate=5&inside=5&text=Hello&do=on";
                 let call = call.header("content-type", "application/x-www-form-urlencoded");
                 return call.body(form).send().await.status;
             }
-            match body_of(&right, event, venue) {
+            match body_of(&right, event, venue, &hook) {
                 Value::Null => call.send().await.status,
                 body => call.json(body).send().await.status,
             }
@@ -212,7 +226,7 @@ async fn two_houses_never_see_each_other() {
         assert_eq!(ask(Some(&guest)).await, StatusCode::FORBIDDEN, "{name} as a guest");
         // Paths without an id create something new, or list the caller's own.
         let status = ask(Some(&other)).await;
-        if right.path.contains('{') || path.ends_with("/showtimes") {
+        if right.path.replace("{kind}/{language}", "").contains('{') || path.ends_with("/showtimes") {
             assert!(
                 [StatusCode::FORBIDDEN, StatusCode::NOT_FOUND].contains(&status),
                 "{name} of another house: {status}"
@@ -227,7 +241,7 @@ async fn two_houses_never_see_each_other() {
     }
     assert!(seen.len() >= 20, "{seen:?}");
 
-    let mut opera = signed_in(&world, "Opera").await;
+    let mut opera = signed_in(world, "Opera").await;
     assert!(!opera.open("/organiser").await.expect(200, "evenings").says("Hamlet"));
     assert_eq!(opera.open(&format!("/organiser/showtimes/{showtime}")).await.status, 403);
 }

@@ -6,6 +6,7 @@ use http::StatusCode;
 use serde_json::{Value, json};
 use std::time::Duration;
 use tokio::time::Instant;
+use vestibule_engine::{GroupId, LeaseSink, ShardCommand};
 use vestibule_gateway::{Who, rights};
 
 fn world(nodes: u64, may_change: bool) -> World {
@@ -36,9 +37,13 @@ async fn only_those_who_run_the_cluster_touch_it() {
     let world = world(4, true);
     let (guest, organiser) = (world.guest().await, world.organizer().await);
     let admin = world.gateway.admin_token().await.unwrap();
+    for sink in ["mail", "sms"] {
+        let command = ShardCommand::LeaseSink(LeaseSink { sink: sink.to_owned(), owner: 1, seconds: 0 });
+        world.calls().tell_shard(GroupId(1), command).await.unwrap().outcome().unwrap();
+    }
     let mut seen = 0;
     for right in rights().into_iter().filter(|right| right.who == Who::Admin) {
-        let path = right.path.replace("{id}", "2");
+        let path = right.path.replace("{id}", "2").replace("{sink}", "sms");
         let name = format!("{} {}", right.method, right.path);
         let ask = async |token: Option<&str>| {
             let call = world.plain(right.method, &path);
@@ -47,6 +52,10 @@ async fn only_those_who_run_the_cluster_touch_it() {
                 ("POST", "/cluster") => {
                     call.header("content-type", "application/x-www-form-urlencoded").body("key=1&rebalance=1")
                 }
+                ("POST", "/cluster/deliveries") => {
+                    call.header("content-type", "application/x-www-form-urlencoded").body("key=1&sink=mail&do=retry")
+                }
+                ("POST", "/api/v1/admin/sinks/{sink}/dead-letters") => call.json(json!({"action": "retry"})),
                 ("POST", "/api/v1/admin/nodes") => call.json(json!({"id": 4, "address": "10.0.0.4:7101"})),
                 ("POST", "/api/v1/admin/groups/{id}/transfer") => call.json(json!({"to": 3})),
                 _ => call,
@@ -62,7 +71,7 @@ async fn only_those_who_run_the_cluster_touch_it() {
         assert!(answer.status.is_success() || answer.status == StatusCode::SEE_OTHER, "{name}: {}", answer.status);
         seen += 1;
     }
-    assert_eq!(seen, 9);
+    assert_eq!(seen, 14);
     // The same in the browser: organisers are refused, and told which link is needed.
     let link = world.gateway.sign_in_link("Opera", Duration::from_secs(60)).await.unwrap();
     let path = link.strip_prefix(ORIGIN).unwrap().to_owned();

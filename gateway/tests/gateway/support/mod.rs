@@ -4,6 +4,7 @@
 pub mod browser;
 pub mod described;
 pub mod nodes;
+pub mod post;
 pub mod shop;
 
 use aws_lc_rs::encoding::{AsDer, Pkcs8V1Der};

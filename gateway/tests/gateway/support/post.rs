@@ -1,0 +1,284 @@
+//! A shop with a relay. Its mail lands in a mailbox, and what it sends by HTTP at a server on this machine.
+
+use super::shop::{HOUSE, Order, SITE, Shop, text};
+use super::{Machines, World};
+use axum::Router;
+use axum::extract::State;
+use bytes::Bytes;
+use futures::future::BoxFuture;
+use http::{HeaderMap, StatusCode, Uri};
+use parking_lot::Mutex;
+use serde_json::{Value, json};
+use std::cell::Cell;
+use std::collections::BTreeMap;
+use std::ops::Deref;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::net::TcpListener;
+use tokio::task::JoinHandle;
+use vestibule_cluster::seams::Clock;
+use vestibule_cluster::{CallError, ClusterCalls, Consistency};
+use vestibule_engine::{
+    DirectoryCommand, Envelope, EventRecord, GroupId, LEVEL_MAX, Lane, RaiseLevel, ShardCommand, StateMachine,
+};
+use vestibule_letters::{Letter, Mailbox, OwnHosts, Reader, Writer};
+use vestibule_relay::{Courier, Delivery, Manner, Relay, Sent, Settings};
+
+/// How long a lane may fail before it is parked.
+const PARK_AFTER: Duration = Duration::from_secs(2);
+/// How far the clock goes while a test waits, before it looks again.
+const STEP: Duration = Duration::from_millis(200);
+
+/// A shop whose gateway shows the mailbox, and takes endpoints on this machine.
+pub struct Post {
+    shop: Shop,
+    pub mailbox: Arc<Mailbox>,
+    /// How many mails the test has looked at.
+    read: Cell<usize>,
+    relay: Option<JoinHandle<()>>,
+}
+
+impl Deref for Post {
+    type Target = Shop;
+
+    fn deref(&self) -> &Shop {
+        &self.shop
+    }
+}
+
+fn this_machine() -> OwnHosts {
+    OwnHosts(vec!["127.0.0.1".to_owned()])
+}
+
+impl World {
+    /// The calls that relays make.
+    pub fn calls(&self) -> ClusterCalls {
+        vestibule_relay::calls(self.cluster.clone())
+    }
+
+    /// A cluster on the newest level in which each group has a history of its own, as the ids of deliveries need it.
+    fn with_histories() -> Self {
+        let world = Self::new();
+        let (at, mut machines) = (world.clock.now(), world.cluster.machines.lock());
+        let Machines { directory, shards, .. } = &mut *machines;
+        let command = DirectoryCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 });
+        directory.apply(at, &[Envelope { request: None, command }])[0].result.as_ref().unwrap();
+        for (group, shard) in shards {
+            let command = ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: group.0.into() });
+            shard.apply(at, &[Envelope { request: None, command }])[0].result.as_ref().unwrap();
+        }
+        drop(machines);
+        world
+    }
+}
+
+impl Post {
+    /// With a relay for mail and webhooks.
+    pub async fn open() -> Self {
+        let mut post = Self::without_relay().await;
+        post.start_relay("").await;
+        post
+    }
+
+    pub async fn without_relay() -> Self {
+        let mailbox = Arc::<Mailbox>::default();
+        let world = World::with_histories()
+            .another_gateway_that(|gateway| gateway.with_mailbox(mailbox.clone()).with_webhook_hosts(this_machine()));
+        Self { shop: Shop::open(world, HOUSE).await, mailbox, read: Cell::new(0), relay: None }
+    }
+
+    /// Starts a relay with this file of settings, and waits until it has its sinks.
+    pub async fn start_relay(&mut self, settings: &str) {
+        self.start_relay_for(settings, this_machine()).await;
+    }
+
+    /// The same with the private hosts that it may call.
+    pub async fn start_relay_for(&mut self, settings: &str, hosts: OwnHosts) {
+        let (cluster, clock, ids) = (self.world.calls(), self.world.clock.clone(), self.world.ids.clone());
+        let writer = Arc::new(Writer::new(Arc::new(Reader::new(cluster.clone(), clock.clone(), ids.clone())), SITE));
+        let outlets = Settings::read(settings).unwrap().outlets(&writer, hosts, Some(self.mailbox.clone())).unwrap();
+        let couriers = outlets.couriers.into_iter().map(|courier| Arc::new(Unhurried(courier)) as _).collect();
+        let relay = Arc::new(Relay::new(cluster, clock, ids, couriers, PARK_AFTER));
+        let running = Arc::clone(&relay);
+        self.relay = Some(tokio::spawn(async move { running.run(std::future::pending()).await }));
+        self.until("the relay is ready", async || relay.is_ready().await).await;
+    }
+
+    /// Ends the relay as a crash does.
+    pub async fn kill_relay(&mut self) {
+        let relay = self.relay.take().unwrap();
+        relay.abort();
+        relay.await.unwrap_err();
+    }
+
+    /// Lets time pass until something is so.
+    pub async fn until(&self, what: &str, is_so: impl AsyncFn() -> bool) {
+        for _ in 0..300 {
+            if is_so().await {
+                return;
+            }
+            self.world.pass(STEP).await;
+        }
+        panic!("it does not happen that {what}");
+    }
+
+    /// Waits until every event so far is delivered or parked.
+    pub async fn settle(&self) {
+        let is_done = async |group| {
+            let view = self.world.calls().sinks(GroupId(group), None, Consistency::Linearizable).await.unwrap();
+            view.sinks.iter().all(|sink| sink.waits_since.is_none())
+        };
+        self.until("all sinks are served", async || is_done(1).await && is_done(2).await).await;
+    }
+
+    /// Waits for so many new mails, and checks that no more come. They are sorted by address, and then by time.
+    pub async fn mails<const N: usize>(&self) -> [Arc<Letter>; N] {
+        let wanted = self.read.get() + N;
+        self.until(&format!("mail {wanted} arrives"), async || self.mailbox.all().len() >= wanted).await;
+        self.settle().await;
+        let all = self.mailbox.all();
+        let skipped = self.read.replace(all.len());
+        let mut new: Vec<_> = all.into_iter().rev().skip(skipped).map(|(_, letter)| letter).collect();
+        new.sort_by_key(|letter| letter.to.clone());
+        let subjects: Vec<_> = new.iter().map(|letter| format!("{}: {}", letter.to, letter.subject)).collect();
+        new.try_into().unwrap_or_else(|_| panic!("not {N} mails: {subjects:#?}"))
+    }
+
+    /// A paid order of one seat in the stalls, by `ann@example.org`.
+    pub async fn sold(&self, seat: &str) -> Order {
+        let order = self.order(seat).await;
+        self.pay_by(&order, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
+        order
+    }
+
+    /// Adds an endpoint, and waits until it gets events.
+    pub async fn endpoint(&self, url: &str, events: &[&str]) -> Endpoint {
+        let made = self.staff("POST", "/webhook-endpoints", json!({"url": url, "events": events})).await;
+        let made = made.expect(StatusCode::CREATED);
+        self.world.pass(Duration::from_secs(1)).await;
+        let id = text(&made["endpointId"]);
+        Endpoint { path: format!("/webhook-endpoints/{id}"), id, secret: text(&made["secret"]) }
+    }
+}
+
+/// An endpoint for webhooks.
+pub struct Endpoint {
+    pub id: String,
+    /// In the API.
+    pub path: String,
+    pub secret: String,
+}
+
+/// A courier during whose calls the paused clock stands still. It would jump to their timeout while they wait for a socket.
+struct Unhurried(Arc<dyn Courier>);
+
+impl Courier for Unhurried {
+    fn sink(&self) -> &str {
+        self.0.sink()
+    }
+
+    fn manner(&self) -> Manner {
+        self.0.manner()
+    }
+
+    fn route<'a>(&'a self, record: &'a EventRecord) -> BoxFuture<'a, Result<Vec<(Lane, u64)>, CallError>> {
+        self.0.route(record)
+    }
+
+    fn send<'a>(&'a self, group: GroupId, lane: Lane, deliveries: &'a [Delivery]) -> BoxFuture<'a, Sent> {
+        Box::pin(async move {
+            // The clock does not jump while a blocking task runs. This one ends when the sender is dropped.
+            let (_sender, ended) = std::sync::mpsc::channel::<()>();
+            tokio::task::spawn_blocking(move || ended.recv_timeout(Duration::from_secs(60)));
+            self.0.send(group, lane, deliveries).await
+        })
+    }
+
+    fn give_up<'a>(&'a self, group: GroupId, lane: Lane) -> BoxFuture<'a, ()> {
+        self.0.give_up(group, lane)
+    }
+}
+
+/// A server on this machine that keeps what it is sent, by path.
+#[derive(Clone)]
+pub struct Receiver {
+    origin: String,
+    paths: Arc<Mutex<BTreeMap<String, Inbox>>>,
+}
+
+#[derive(Default)]
+struct Inbox {
+    /// The default is 200.
+    status: StatusCode,
+    requests: Vec<Received>,
+}
+
+/// A request that it has got.
+#[derive(Debug)]
+pub struct Received {
+    pub headers: HeaderMap,
+    pub body: Bytes,
+}
+
+impl Receiver {
+    pub async fn start() -> Self {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let receiver = Self { origin: format!("http://{}", listener.local_addr().unwrap()), paths: Arc::default() };
+        let router = Router::new().fallback(Self::receive).with_state(receiver.clone());
+        tokio::spawn(async move { axum::serve(listener, router).await });
+        receiver
+    }
+
+    async fn receive(State(receiver): State<Self>, uri: Uri, headers: HeaderMap, body: Bytes) -> StatusCode {
+        let mut paths = receiver.paths.lock();
+        let inbox = paths.entry(uri.path().to_owned()).or_default();
+        inbox.requests.push(Received { headers, body });
+        inbox.status
+    }
+
+    pub fn url(&self, path: &str) -> String {
+        format!("{}{path}", self.origin)
+    }
+
+    /// From now on it answers at this path with this status.
+    pub fn answer(&self, path: &str, status: u16) {
+        self.paths.lock().entry(path.to_owned()).or_default().status = StatusCode::from_u16(status).unwrap();
+    }
+
+    /// The requests to a path since they were last taken.
+    pub fn take(&self, path: &str) -> Vec<Received> {
+        std::mem::take(&mut self.paths.lock().entry(path.to_owned()).or_default().requests)
+    }
+
+    /// Waits for so many requests to a path, and checks that no more come.
+    pub async fn gets<const N: usize>(&self, post: &Post, path: &str) -> [Received; N] {
+        let count = || self.paths.lock().get(path).map_or(0, |inbox| inbox.requests.len());
+        post.until(&format!("{path} gets {N} requests"), async || count() >= N).await;
+        post.settle().await;
+        self.take(path).try_into().unwrap_or_else(|all| panic!("not {N} requests to {path}: {all:#?}"))
+    }
+}
+
+impl Received {
+    pub fn header(&self, name: &str) -> &str {
+        self.headers[name].to_str().unwrap()
+    }
+
+    pub fn json(&self) -> Value {
+        serde_json::from_slice(&self.body).unwrap()
+    }
+}
+
+/// The path of the first link to our site in a text.
+#[track_caller]
+pub fn link_in(text: &str) -> &str {
+    text.split_whitespace().find_map(|word| word.strip_prefix(SITE)).unwrap_or_else(|| panic!("no link: {text}"))
+}
+
+/// Checks that a text has all of these parts.
+#[track_caller]
+pub fn has(text: &str, parts: &[&str]) {
+    for part in parts {
+        assert!(text.contains(part), "no {part:?} in: {text}");
+    }
+}
