@@ -1,9 +1,12 @@
-//! The calls of operators: the cluster, the health of a gateway, and its public keys.
+//! The calls of operators: the cluster, dead letters, the health of a gateway, and its public keys.
 
 use crate::client::{Call, Connector};
 use crate::path::segments;
-use crate::{Client, ClusterStatus, Error, GroupLeader, Health, KeySet, Node, Rebalancing, Token};
+use crate::{
+    Client, ClusterStatus, Error, GroupLeader, Health, KeySet, LaneId, Node, Rebalancing, Remedy, Sinks, Token,
+};
 use http::Method;
+use serde::Deserialize;
 use serde_json::{Value, json};
 
 /// Calls of operators; `token` is an access token of that role.
@@ -46,6 +49,34 @@ impl<C: Connector> Client<C> {
     pub async fn transfer_leader(&self, token: &Token, group: u32, node: u64) -> Result<GroupLeader, Error> {
         self.ask(Call::post(segments!["admin", "groups", group, "transfer"]).token(token).json(&json!({"to": node})))
             .await
+    }
+
+    /// How far relays have come, and what they could not deliver.
+    pub async fn sinks(&self, token: &Token) -> Result<Sinks, Error> {
+        self.ask(Call::get("/admin/sinks").token(token)).await
+    }
+
+    /// Retries or drops what is parked in one lane of a sink, or in all. Gives how many lanes were retried, or how many
+    /// deliveries dropped.
+    pub async fn mend_sink(
+        &self,
+        token: &Token,
+        sink: &str,
+        lane: Option<&LaneId>,
+        remedy: Remedy,
+    ) -> Result<u64, Error> {
+        #[derive(Deserialize)]
+        struct Mended {
+            count: u64,
+        }
+        let call = Call::post(segments!["admin", "sinks", sink, "dead-letters"]).token(token);
+        let mended: Mended = self.ask(call.json(&json!({"action": remedy, "laneId": lane}))).await?;
+        Ok(mended.count)
+    }
+
+    /// Removes a sink that no relay is to serve any more. While it has dead letters, that is refused with `in_use`.
+    pub async fn remove_sink(&self, token: &Token, sink: &str) -> Result<(), Error> {
+        self.tell(Call::new(Method::DELETE, segments!["admin", "sinks", sink]).token(token)).await
     }
 
     /// Whether a gateway is running. This path is not under `/api/v1`.

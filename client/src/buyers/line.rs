@@ -3,7 +3,7 @@
 use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{
-    Admission, Client, Draw, EntryId, Error, Guest, IdempotencyKey, Link, QueueDetails, QueueStatus, Receipt,
+    Admission, Client, Contact, Draw, EntryId, Error, Guest, IdempotencyKey, Link, QueueDetails, QueueStatus, Receipt,
     ShowtimeId, Ticket, TicketDetails, TicketId, Token, WaitlistRequest,
 };
 use http::Method;
@@ -40,6 +40,24 @@ impl<C: Connector> Client<C> {
         ticket: &TicketId,
     ) -> Result<TicketDetails, Error> {
         self.ask(Call::get(segments!["showtimes", showtime, "queue", "entries", ticket]).token(access)).await
+    }
+
+    /// How the buyer hears of their turn.
+    pub async fn contact(&self, access: &Token, showtime: &ShowtimeId, ticket: &TicketId) -> Result<Contact, Error> {
+        self.ask(Call::get(segments!["showtimes", showtime, "queue", "entries", ticket, "contact"]).token(access)).await
+    }
+
+    /// Asks for a message when the ticket is called. It replaces the last contact; an empty one removes that.
+    pub async fn set_contact(
+        &self,
+        access: &Token,
+        showtime: &ShowtimeId,
+        ticket: &TicketId,
+        contact: &Contact,
+        key: &IdempotencyKey,
+    ) -> Result<Contact, Error> {
+        let path = segments!["showtimes", showtime, "queue", "entries", ticket, "contact"];
+        self.ask(Call::post(path).token(access).key(key).json(contact)).await
     }
 
     /// Claims admission once the ticket is called.

@@ -6,6 +6,7 @@ use crate::{
     Client, Error, HoldId, IdempotencyKey, List, NewOrder, Order, OrderDetails, OrderId, Pass, PassDetails, Payment,
     PaymentDetails, Token,
 };
+use bytes::Bytes;
 use serde::Deserialize;
 use serde_json::json;
 
@@ -57,6 +58,17 @@ impl<C: Connector> Client<C> {
     pub async fn passes_details(&self, access: &Token, order: &OrderId) -> Result<Vec<PassDetails>, Error> {
         let list: List<_> = self.ask(Call::get(segments!["orders", order, "passes"]).token(access)).await?;
         Ok(list.items)
+    }
+
+    /// The valid passes of a paid order as a PDF, a page each. As a `gift` it has no name and no prices.
+    pub async fn passes_pdf(&self, access: &Token, order: &OrderId, gift: bool) -> Result<Bytes, Error> {
+        let call = Call::get(segments!["orders", order, "passes.pdf"]).query("gift", gift.then_some("true"));
+        Ok(self.send(call.token(access)).await?.body)
+    }
+
+    /// The show of a paid order for a calendar (iCalendar).
+    pub async fn calendar(&self, access: &Token, order: &OrderId) -> Result<Bytes, Error> {
+        Ok(self.send(Call::get(segments!["orders", order, "calendar.ics"]).token(access)).await?.body)
     }
 
     /// Cancels an order that is not paid.

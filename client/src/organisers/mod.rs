@@ -1,4 +1,4 @@
-//! The calls of organisers: venues, events, showtimes, control of the line, the box office, money and reports.
+//! The calls of organisers: venues, events, showtimes, control of the line, the box office, money, reports, mail and webhooks.
 
 mod amend;
 mod box_office;
@@ -6,7 +6,9 @@ mod events;
 mod kept_back;
 mod ledger;
 mod line;
+mod mail;
 mod reports;
 mod showtimes;
 mod transfers;
 mod venues;
+mod webhooks;

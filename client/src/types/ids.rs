@@ -45,4 +45,10 @@ ids! {
     PassId
     /// The id of a waitlist entry, `offer_…`
     EntryId
+    /// The id of an endpoint for webhooks, `endpoint_…`
+    EndpointId
+    /// The id of what was sent to an endpoint.
+    DeliveryId
+    /// The id of deliveries that are parked together.
+    LaneId
 }

@@ -340,6 +340,45 @@ pub(super) async fn make(comparison: &mut Comparison<'_>) {
         compare_payout(token, Bytes::from_static(b"file"));
     }
 
+    let contact = with!(Contact::default(), email: Some(text()), phone: Some(text()), push: Some(text()));
+    let wording = &NewWording::new(text(), text());
+    calls! {
+        passes_pdf(token, order, false);
+        passes_pdf(token, order, true);
+        calendar(token, order);
+        contact(token, showtime, ticket);
+        set_contact(token, showtime, ticket, &Contact::default(), key);
+        set_contact(token, showtime, ticket, &contact, key);
+        mails(token);
+        set_colour(token, "#7a1f3d", key);
+        set_wording(token, "kind_1", "language_1", wording, key);
+        reset_wording(token, "kind_1", "language_1", key);
+        test_mail(token, "kind_1", "language_1", "ann@example.org", key);
+        messages(token, showtime);
+        write_to_holders(token, showtime, wording, key);
+        resend_tickets(token, order, key);
+        bounces(token, order);
+    }
+
+    let (endpoint, delivery) = (&EndpointId::from("endpoint_1"), &DeliveryId::from("delivery_1"));
+    let change = with!(EndpointChange::default(), url: Some(text()), events: Some(vec![text()]), enabled: Some(true));
+    calls! {
+        add_endpoint(token, &NewEndpoint::new(text(), vec![text()]), key);
+        endpoints(token);
+        endpoint(token, endpoint);
+        change_endpoint(token, endpoint, &EndpointChange::default());
+        change_endpoint(token, endpoint, &change);
+        remove_endpoint(token, endpoint);
+        renew_secret(token, endpoint, true, key);
+        test_endpoint(token, endpoint, key);
+        deliveries(token, endpoint);
+        replay_delivery(token, endpoint, delivery, key);
+        sinks(token);
+        mend_sink(token, "sink_1", None, Remedy::Retry);
+        mend_sink(token, "sink_1", Some(&LaneId::from("lane_1")), Remedy::Skip);
+        remove_sink(token, "sink_1");
+    }
+
     calls! {
         cluster(token);
         add_node(token, 4, "node4.internal:7000");
