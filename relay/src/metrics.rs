@@ -23,6 +23,15 @@ fn add(counters: &BySink<Counter>, sink: &str, count: usize) {
 }
 
 impl Metrics {
+    /// Every counter of these sinks begins at 0: monitoring would not see the first rise of one that was missing before.
+    pub(crate) fn new<'a>(sinks: impl Iterator<Item = &'a str>) -> Self {
+        let all = Self::default();
+        for sink in sinks {
+            [&all.delivered, &all.failures, &all.parked, &all.dropped].into_iter().for_each(|it| add(it, sink, 0));
+        }
+        all
+    }
+
     pub(crate) fn sent(&self, sink: &str, count: usize, has_failed: bool) {
         add(&self.delivered, sink, count);
         add(&self.failures, sink, has_failed.into());

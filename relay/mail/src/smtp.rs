@@ -4,7 +4,7 @@
 //! closes its connection, and no later mail can read a reply that was meant for this one. lettre's own pool does not promise that.
 
 use crate::address;
-use crate::mail::{Mail, TAG_LEN_MAX};
+use crate::mail::{Mail, TAG_LEN_MAX, is_tag};
 use crate::server::Server;
 use crate::settings::{MailError, Security, SmtpSettings};
 use crate::unsent::Unsent;
@@ -81,25 +81,59 @@ impl Smtp {
 
     /// Returns when the server has taken the mail, or within [`PATIENCE`]. The future may be dropped at any moment.
     pub async fn send(&self, mail: &Mail) -> Result<(), Unsent> {
-        let to = address::parse(&mail.to).ok_or_else(|| Unsent::Bounced("it is not a mail address".to_owned()))?;
-        let message = mail.to_mime(&self.from, &to).map_err(|error| Unsent::Refused(error.to_string()))?;
-        let sender = match (&self.bounces_to, &mail.tag) {
+        let to = recipient(&mail.to)?;
+        let message = self.message(mail, &to)?;
+        self.submit(&to, mail.tag.as_deref(), async { Ok(message) }).await
+    }
+
+    /// The same for a mail that is costly to make. It is made only once the server has accepted its recipient, so tries cost
+    /// little while the server is down or full. `to` and `tag` are those of the mail.
+    pub async fn make_and_send(
+        &self,
+        to: &str,
+        tag: Option<&str>,
+        make: impl Future<Output = Result<Mail, Unsent>>,
+    ) -> Result<(), Unsent> {
+        let to = recipient(to)?;
+        if !tag.is_none_or(is_tag) {
+            return Err(Unsent::Refused("its tag is not valid".to_owned()));
+        }
+        self.submit(&to, tag, async { self.message(&make.await?, &to) }).await
+    }
+
+    fn message(&self, mail: &Mail, to: &Address) -> Result<Vec<u8>, Unsent> {
+        mail.to_mime(&self.from, to).map_err(|error| Unsent::Refused(error.to_string()))
+    }
+
+    async fn submit(
+        &self,
+        to: &Address,
+        tag: Option<&str>,
+        message: impl Future<Output = Result<Vec<u8>, Unsent>>,
+    ) -> Result<(), Unsent> {
+        let sender = match (&self.bounces_to, tag) {
             // Both halves have been checked, and so has their length.
             (Some(base), Some(tag)) => Address::new_dangerous(format!("{}+{tag}", base.user()), base.domain()),
             (Some(base), None) => base.clone(),
             (None, _) => self.from.clone(),
         };
         // Boxed, because the state of a TLS handshake would make every caller's future many kilobytes larger.
-        let sent = timeout(PATIENCE, Box::pin(self.deliver(&sender, &to, &message))).await;
+        let sent = timeout(PATIENCE, Box::pin(self.deliver(&sender, to, message))).await;
         sent.unwrap_or_else(|_| Err(Unsent::later("the server did not answer in time")))
     }
 
-    async fn deliver(&self, sender: &Address, to: &Address, message: &[u8]) -> Result<(), Unsent> {
+    async fn deliver(
+        &self,
+        sender: &Address,
+        to: &Address,
+        message: impl Future<Output = Result<Vec<u8>, Unsent>>,
+    ) -> Result<(), Unsent> {
         let mut connection = self.begin(sender, to).await?;
         let recipient = commands::Rcpt::new(to.clone(), Vec::new());
         expect(connection.command(recipient).await.map_err(Unsent::of_recipient)?, &[250, 251, 252])?;
+        let message = message.await?;
         expect(connection.command(commands::Data).await.map_err(Unsent::of_server)?, &[354])?;
-        expect(connection.message(message).await.map_err(Unsent::of_message)?, &[250])?;
+        expect(connection.message(&message).await.map_err(Unsent::of_message)?, &[250])?;
 
         let mut idle = self.idle.lock();
         if idle.len() < self.connections {
@@ -152,6 +186,10 @@ impl Smtp {
         }
         Ok(connection)
     }
+}
+
+fn recipient(text: &str) -> Result<Address, Unsent> {
+    address::parse(text).ok_or_else(|| Unsent::Bounced("it is not a mail address".to_owned()))
 }
 
 /// Sends `MAIL FROM`, which also has to announce a recipient that is not ASCII.
