@@ -12,6 +12,7 @@ mod frozen;
 mod killed;
 mod partition;
 mod power_cut;
+mod receivers;
 mod restarts;
 mod rolled_back;
 mod slow_disk;

@@ -3,6 +3,7 @@
 mod axe;
 mod cluster;
 mod driver;
+mod mail;
 mod money;
 mod office;
 mod organiser;

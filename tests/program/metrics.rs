@@ -5,7 +5,7 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
 
-fn figures(address: SocketAddr) -> Figures {
+pub(crate) fn figures(address: SocketAddr) -> Figures {
     let answer = ask(address, "GET /metrics HTTP/1.1", "");
     assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");
     assert!(answer.contains("# EOF"), "it is whole");
@@ -19,27 +19,28 @@ fn figures(address: SocketAddr) -> Figures {
     Figures { samples: samples.collect(), names: names.collect() }
 }
 
-struct Figures {
+pub(crate) struct Figures {
     samples: BTreeMap<String, f64>,
-    names: BTreeSet<String>,
+    pub(crate) names: BTreeSet<String>,
 }
 
 impl Figures {
-    fn of(&self, sample: &str) -> f64 {
+    pub(crate) fn of(&self, sample: &str) -> f64 {
         *self.samples.get(sample).unwrap_or_else(|| panic!("no {sample} among {:?}", self.samples.keys()))
     }
 }
 
-/// Whether `ctl health` finds a node or gateway live or ready.
-fn health(address: SocketAddr, what: &str) -> bool {
+/// Whether `ctl health` finds a process live or ready.
+pub(crate) fn health(address: SocketAddr, what: &str) -> bool {
     let url = format!("http://{address}/health/{what}");
     vestibule(&["ctl", "health", &url]).output().expect("the binary runs").status.success()
 }
 
-/// The names in the tables of `docs/operations/metrics.md`.
-fn documented() -> BTreeSet<String> {
+/// The names in the tables of `docs/operations/metrics.md`: those of relays, or all others.
+pub(crate) fn documented(of_relays: bool) -> BTreeSet<String> {
     let page = include_str!("../../docs/operations/metrics.md");
     let rows = page.lines().filter_map(|line| line.strip_prefix("| `vestibule_"));
+    let rows = rows.filter(|row| row.starts_with("relay_") == of_relays);
     rows.map(|row| format!("vestibule_{}", row.split('`').next().expect("a name"))).collect()
 }
 
@@ -55,7 +56,7 @@ fn figures_are_documented_and_tell_what_happened() {
     let gateway = figures(cluster.http_address());
     let mut names = gateway.names.clone();
     nodes.iter().for_each(|node| names.extend(node.names.iter().cloned()));
-    assert_eq!(names, documented(), "docs/operations/metrics.md lists other names than the code");
+    assert_eq!(names, documented(false), "docs/operations/metrics.md lists other names than the code");
 
     let sum = |sample: &str| nodes.iter().map(|node| node.of(sample)).sum::<f64>();
     for group in 0..=4 {

@@ -2,6 +2,7 @@
 
 #![allow(dead_code, reason = "each test file uses a part of this")]
 
+pub(crate) mod relay;
 pub(crate) mod released;
 
 use serde_json::Value;
@@ -189,6 +190,8 @@ pub(crate) struct Cluster {
     name: String,
     /// More arguments of every node.
     more: Vec<String>,
+    /// More arguments of every gateway.
+    more_of_gateways: &'static [&'static str],
     /// The network namespace of each node, if nodes have their own.
     namespaces: Vec<String>,
     /// The program that nodes and gateways are started with.
@@ -231,6 +234,14 @@ impl Cluster {
     /// The same with certificates for all, made as a user makes them.
     pub(crate) fn start_secured(nodes: usize, gateways: usize) -> Self {
         Self::start_with(nodes, gateways, true)
+    }
+
+    /// Nodes and a gateway that takes endpoints for webhooks on loopback.
+    pub(crate) fn start_for_webhooks(nodes: usize) -> Self {
+        let mut cluster = Self::prepare(nodes, 1);
+        cluster.more_of_gateways = &["--webhook-hosts", "127.0.0.1"];
+        cluster.start_all();
+        cluster
     }
 
     /// A new cluster made of a backup, with one gateway.
@@ -343,6 +354,7 @@ impl Cluster {
             certificates: None,
             name: "vestibule".to_owned(),
             more: Vec::new(),
+            more_of_gateways: &[],
             namespaces: Vec::new(),
             program: PROGRAM.into(),
             data_root: None,
@@ -361,6 +373,7 @@ impl Cluster {
     fn gateway_at(&self, http: SocketAddr) -> Process {
         let (http, nodes, security) = (http.to_string(), self.node_list(), self.security("gateway"));
         let mut args = vec!["gateway", "--http", &http, "--nodes", &nodes];
+        args.extend(self.more_of_gateways);
         args.extend(security.iter().map(String::as_str));
         Process::spawn("gateway", vestibule_of(&self.program, &args))
     }
@@ -557,6 +570,23 @@ impl Cluster {
             let output = self.ctl(&["token"]).output().expect("the binary runs");
             output.status.success().then(|| String::from_utf8(output.stdout).expect("text").trim().to_owned())
         })
+    }
+
+    /// A call below `/api/v1` that must succeed, if need be after a 503. Returns its body, or `null` if it has none.
+    pub(crate) fn call(&self, token: &str, method: &str, path: &str, body: &Value) -> Value {
+        static KEYS: AtomicU32 = AtomicU32::new(0);
+        let head = format!(
+            "{method} /api/v1{path} HTTP/1.1\r\nAuthorization: Bearer {token}\r\nContent-Type: application/json\r\n\
+             Idempotency-Key: call-{}",
+            KEYS.fetch_add(1, Ordering::Relaxed)
+        );
+        let body = if body.is_null() { String::new() } else { body.to_string() };
+        let answer = eventually("the cluster answers", || {
+            Some(ask(self.http_address(), &head, &body)).filter(|answer| !answer.starts_with("HTTP/1.1 503"))
+        });
+        assert!(answer.starts_with("HTTP/1.1 20"), "{method} {path}: {answer}");
+        let (_, body) = answer.split_once("\r\n\r\n").expect("a head");
+        if body.is_empty() { Value::Null } else { serde_json::from_str(body).expect("JSON") }
     }
 
     /// Puts a showtime on sale and gives its id. Its wheelchair spaces are open to everybody, because buyers in tests

@@ -8,6 +8,7 @@
 
 #[cfg(feature = "brokers")]
 mod brokers;
+mod fake_endpoint;
 mod fake_smtp;
 mod imap;
 mod process;
@@ -16,7 +17,8 @@ mod smtp;
 mod trouble;
 
 #[cfg(feature = "brokers")]
-pub use brokers::{BrokerServer, Held, Kafka, Nats, Rabbit};
+pub use brokers::{AnyBroker, BrokerServer, Held, Kafka, Nats, Rabbit};
+pub use fake_endpoint::{FakeEndpoint, FakeHook};
 pub use fake_smtp::{FakeMail, FakeSmtp};
 pub use imap::ImapServer;
 pub use process::{Process, find_program, free_port, skip, wait_until};

@@ -6,11 +6,13 @@
 //! | [`Rabbit`] | cut off: it starts slowly | a queue's `x-max-length` | 128 KiB |
 //! | [`Kafka`] | cut off: it keeps its data in memory | `kafka_limits` answers for it | 128 KiB a batch |
 
+mod any;
 mod kafka;
 mod kafka_limits;
 mod nats;
 mod rabbit;
 
+pub use any::AnyBroker;
 pub use kafka::Kafka;
 pub use nats::Nats;
 pub use rabbit::Rabbit;

@@ -1,0 +1,287 @@
+//! The mail server, an endpoint and the brokers are killed, slow, wrong and full while people buy, and one of two relays dies.
+//!
+//! The sale has a wave of buyers for each trouble, on two showtimes. In the end the list of orders says what the healthy
+//! endpoint and the mail server must have, and the healthy endpoint says what all others must have.
+
+use crate::support::relay::{Relay, mail_table};
+use crate::support::{Cluster, PATIENCE, clean_report, eventually};
+use crate::{often, turn};
+use aws_lc_rs::hmac;
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::{Duration, Instant, SystemTime};
+use time::OffsetDateTime;
+use time::format_description::well_known::Rfc3339;
+use tokio::runtime::{Builder, Handle};
+use vestibule_servers::{AnyBroker, BrokerServer, FakeEndpoint, FakeHook, FakeMail, FakeSmtp, Trouble};
+
+/// The longest that the healthy endpoint may hear nothing of a showtime that has news. A slow endpoint gets 15 seconds.
+const SILENCE_MAX: Duration = Duration::from_secs(10);
+/// The lease of a relay that has died has to run out first.
+const LEASE: Duration = Duration::from_secs(15);
+
+/// The events of each showtime, in the order in which they first arrived.
+type Firsts = BTreeMap<String, Vec<Value>>;
+
+struct Day {
+    relays: Vec<Relay>,
+    cluster: Cluster,
+    admin: String,
+    smtp: FakeSmtp,
+    troubled: FakeEndpoint,
+    healthy: FakeEndpoint,
+    brokers: Vec<AnyBroker>,
+    runtime: Handle,
+}
+
+#[test]
+fn receivers_are_killed_slow_wrong_and_full_and_get_everything_in_order() {
+    let _turn = turn();
+    let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a runtime");
+    // The client of RabbitMQ needs a runtime when it is dropped.
+    let _inside = runtime.enter();
+    let mut day = Day::start();
+    let token = day.cluster.token();
+    let secrets = [&day.healthy, &day.troubled].map(|endpoint| {
+        let added = json!({"url": endpoint.url(), "events": ["*"]});
+        text(&day.cluster.call(&token, "POST", "/webhook-endpoints", &added), "secret").to_owned()
+    });
+    let wanted_from = Instant::now() + Duration::from_secs(1);
+    let showtimes = [(); 2].map(|()| day.cluster.sell_arena(&token, often(1_000, 10_000)));
+    until("the endpoints get events, which they do a second after they were added", || Instant::now() > wanted_from);
+
+    let (buyers, mut paid, mut killed_at) = ((often(64, 3_000) / 8).to_string(), 0, None);
+    for (wave, trouble) in Trouble::ALL.into_iter().enumerate() {
+        let (begun, before) = (Instant::now(), day.troubled.count());
+        let rush = |cluster: &Cluster, index: usize| {
+            let seed = (2 * wave + index).to_string();
+            cluster.start_rush(
+                &showtimes[index],
+                &buyers,
+                &["--seed", &seed, "--concurrency", "30", "--wait-expiry", "0"],
+            )
+        };
+        // The trouble begins in the middle of the first rush, and the second one has it from the start.
+        let first = rush(&day.cluster, 0);
+        until("the wave has begun", || day.troubled.count() > before + often(5, 200));
+        if wave == 2 {
+            day.relays.sort_by_cached_key(|relay| relay.figure("leases"));
+            day.relays.pop().expect("there are two").process.kill();
+            killed_at = Some(SystemTime::now());
+        }
+        let failures = day.failures();
+        day.trouble(Some(trouble));
+        for rush in [first, rush(&day.cluster, 1)] {
+            paid += clean_report(rush.finish())["ordersPaid"].as_u64().expect("a number") as usize;
+        }
+
+        until("the healthy endpoint has heard of all orders, while the trouble lasts", || {
+            let completed = day.healthy.hooks().into_iter().filter(|hook| hook.body.contains("\"orders.completed\""));
+            completed.map(|hook| hook.id).collect::<BTreeSet<_>>().len() >= paid
+        });
+        until("each receiver has failed", || day.failures().iter().zip(&failures).all(|(now, before)| now > before));
+        // Slow ones would be parked only after a second long wait.
+        if trouble != Trouble::Slow {
+            until("each receiver has dead letters", || day.parked().0.len() == day.sinks().len());
+        }
+        let ended = begun.elapsed();
+        day.trouble(None);
+        day.drain();
+        println!(
+            "{trouble:?}: {paid} orders are paid; it ended after {ended:.0?}, all was sent after {:.0?}",
+            begun.elapsed()
+        );
+    }
+
+    let orders = day.orders(&token);
+    assert_eq!(orders.iter().filter(|order| order["state"] == "completed").count(), paid);
+    let events = check_hooks("the healthy endpoint", &day.healthy.hooks(), &secrets[0]);
+    check_orders(&orders, &events, &day.smtp.mails());
+    check_silence(&day.healthy.hooks(), killed_at.expect("a relay was killed"));
+
+    let hooks = day.troubled.hooks();
+    check_same("the troubled endpoint", &check_hooks("the troubled endpoint", &hooks, &secrets[1]), &events);
+    assert!(hooks.len() > events.values().map(Vec::len).sum(), "what it answered too late came again");
+    for broker in &day.brokers {
+        let bodies = day.runtime.block_on(broker.messages());
+        check_same(broker.name(), &firsts(broker.name(), bodies.iter().map(Vec::as_slice)), &events);
+    }
+}
+
+impl Day {
+    fn start() -> Self {
+        let runtime = Handle::current();
+        let (smtp, brokers) = (runtime.block_on(FakeSmtp::start()), runtime.block_on(AnyBroker::start_all()));
+        let [troubled, healthy] = [(); 2].map(|()| runtime.block_on(FakeEndpoint::start()));
+        let cluster = Cluster::start_for_webhooks(often(1, 3));
+        let tables: String = brokers.iter().map(AnyBroker::table).collect();
+        let settings = format!("park_after_seconds = 1\n{}{tables}", mail_table(smtp.port()));
+        let relays = vec![Relay::start(&cluster, &settings), Relay::start(&cluster, &settings)];
+        let admin = eventually("the cluster gives out a token", || {
+            let output = cluster.ctl(&["token", "--admin"]).output().expect("the binary runs");
+            output.status.success().then(|| String::from_utf8(output.stdout).expect("text").trim().to_owned())
+        });
+        Self { relays, cluster, admin, smtp, troubled, healthy, brokers, runtime }
+    }
+
+    /// The sinks of the receivers that have troubles.
+    fn sinks(&self) -> Vec<String> {
+        let brokers = self.brokers.iter().map(|broker| format!("broker:{}", broker.name()));
+        brokers.chain(["mail".to_owned(), "webhooks".to_owned()]).collect()
+    }
+
+    fn trouble(&mut self, trouble: Option<Trouble>) {
+        self.smtp.trouble(trouble);
+        self.troubled.trouble(trouble);
+        self.brokers.iter_mut().for_each(|broker| self.runtime.block_on(broker.trouble(trouble)));
+    }
+
+    /// How often each of those sinks has failed, in the relays that live.
+    fn failures(&self) -> Vec<u64> {
+        let samples: Vec<_> = self.sinks().iter().map(|sink| format!("failures_total{{sink=\"{sink}\"}}")).collect();
+        let of_relays: Vec<_> = self.relays.iter().map(Relay::figures).collect();
+        samples.iter().map(|sample| of_relays.iter().filter_map(|all| all.get(sample)).sum()).collect()
+    }
+
+    /// The sinks that have dead letters, and whether all else is sent.
+    fn parked(&self) -> (Vec<String>, bool) {
+        let view = self.cluster.call(&self.admin, "GET", "/admin/sinks", &Value::Null);
+        let sinks = view["sinks"].as_array().expect("a list");
+        let parked = sinks.iter().filter(|sink| sink["parked"] != 0).map(|sink| text(sink, "sink").to_owned());
+        (parked.collect(), view["silentGroups"] == json!([]) && sinks.iter().all(|sink| sink["waitingSince"].is_null()))
+    }
+
+    /// Ends the pauses of dead letters, as an operator does, until nothing waits.
+    fn drain(&self) {
+        until("everything is sent", || {
+            let (parked, is_sent) = self.parked();
+            for sink in &parked {
+                let path = format!("/admin/sinks/{sink}/dead-letters");
+                self.cluster.call(&self.admin, "POST", &path, &json!({"action": "retry"}));
+            }
+            parked.is_empty() && is_sent
+        });
+    }
+
+    fn orders(&self, token: &str) -> Vec<Value> {
+        let (mut orders, mut path) = (Vec::new(), "/orders?limit=100".to_owned());
+        loop {
+            let page = self.cluster.call(token, "GET", &path, &Value::Null);
+            orders.extend_from_slice(page["items"].as_array().expect("a list"));
+            let Some(cursor) = page["nextCursor"].as_str() else { return orders };
+            path = format!("/orders?limit=100&cursor={cursor}");
+        }
+    }
+}
+
+/// Checks that repeats are equal, and that first arrivals are in order.
+fn firsts<'a>(who: &str, bodies: impl Iterator<Item = &'a [u8]>) -> Firsts {
+    let (mut seen, mut firsts, mut repeats) = (BTreeMap::new(), Firsts::new(), 0);
+    // CloudEvents have it as a text.
+    let sequence = |event: &Value| event["sequence"].as_u64().or_else(|| text(event, "sequence").parse().ok());
+    for body in bodies {
+        let event: Value = serde_json::from_slice(body).expect("JSON");
+        if let Some(before) = seen.insert(text(&event, "id").to_owned(), body) {
+            assert!(before == body, "{who} got {event} and {}", String::from_utf8_lossy(before));
+            repeats += 1;
+            continue;
+        }
+        let earlier = firsts.entry(text(&event["data"], "showtimeId").to_owned()).or_default();
+        assert!(earlier.last().and_then(sequence) < sequence(&event), "{who} got {event} after {:?}", earlier.last());
+        earlier.push(event);
+    }
+    println!("{who} has {} events, and {repeats} repeats", seen.len());
+    firsts
+}
+
+fn check_hooks(who: &str, hooks: &[FakeHook], secret: &str) -> Firsts {
+    let key = BASE64_STANDARD.decode(secret.strip_prefix("whsec_").expect("a secret")).expect("base64");
+    let key = hmac::Key::new(hmac::HMAC_SHA256, &key);
+    for FakeHook { id, timestamp, signature, body, .. } in hooks {
+        let tag = hmac::sign(&key, format!("{id}.{timestamp}.{body}").as_bytes());
+        assert_eq!(*signature, format!("v1,{}", BASE64_STANDARD.encode(tag)), "{who}: {body}");
+        assert!(body.contains(&format!("\"id\":\"{id}\"")), "{who} got {body} as {id}");
+    }
+    firsts(who, hooks.iter().map(|hook| hook.body.as_bytes()))
+}
+
+fn check_same(who: &str, got: &Firsts, wanted: &Firsts) {
+    assert!(got.keys().eq(wanted.keys()), "{who} knows of {:?}", got.keys());
+    for (got, wanted) in got.values().zip(wanted.values()) {
+        for (got, wanted) in got.iter().zip(wanted) {
+            let is_same = ["id", "chain", "data"].iter().all(|key| got[key] == wanted[key]);
+            assert!(is_same && text(got, "type").ends_with(text(wanted, "type")), "{who} has {got} for {wanted}");
+        }
+        assert_eq!(got.len(), wanted.len(), "{who}");
+    }
+}
+
+/// Checks that each order has its events once, and that each paid one has its tickets under one id.
+fn check_orders(orders: &[Value], events: &Firsts, mails: &[FakeMail]) {
+    let mut ids: BTreeMap<_, Vec<&str>> = BTreeMap::new();
+    for event in events.values().flatten() {
+        let about = event["data"]["orderId"].as_str().or(event["data"]["holdId"].as_str());
+        ids.entry((about.unwrap_or_default(), text(event, "type"))).or_default().push(text(event, "id"));
+    }
+    let mut by_id = BTreeMap::new();
+    for mail in mails {
+        let first = *by_id.entry(mail.message_id.split('@').next().expect("an id")).or_insert(mail);
+        assert_eq!(first, mail, "a repeat is the same mail");
+    }
+    println!("the mail server has {} mails, and {} repeats", by_id.len(), mails.len() - by_id.len());
+    for order in orders {
+        let only = |key, kind| match ids.get(&(text(order, key), kind)).map(Vec::as_slice) {
+            Some(&[id]) => id,
+            other => panic!("{kind} came as {other:?} for {order}"),
+        };
+        only("holdId", "inventory.hold.created");
+        only("orderId", "orders.created");
+        if order["state"] == "canceled" {
+            only("orderId", "orders.canceled");
+        } else if order["state"] == "completed" {
+            only("orderId", "payments.succeeded");
+            only("orderId", "inventory.seats.purchased");
+            let mail =
+                by_id.remove(only("orderId", "orders.completed")).unwrap_or_else(|| panic!("no mail for {order}"));
+            assert!(mail.recipient == order["email"] && is_tickets(mail), "{mail:?} for {order}");
+        }
+    }
+    assert_eq!(by_id.into_values().find(|mail| is_tickets(mail)), None, "nobody has paid for these tickets");
+}
+
+fn is_tickets(mail: &FakeMail) -> bool {
+    mail.subject.starts_with("Your tickets")
+}
+
+/// Checks for how long the endpoint has heard nothing of a showtime, although an event was there.
+fn check_silence(hooks: &[FakeHook], killed_at: SystemTime) {
+    let (mut last, mut longest) = (BTreeMap::new(), [Duration::ZERO; 2]);
+    for hook in hooks {
+        let event: Value = serde_json::from_str(&hook.body).expect("JSON");
+        let at = SystemTime::from(OffsetDateTime::parse(text(&event, "at"), &Rfc3339).expect("a time"));
+        let since = last.insert(text(&event, "showtimeId").to_owned(), hook.came_at).map_or(at, |last| last.max(at));
+        let is_after_death = since < killed_at + LEASE && hook.came_at > killed_at;
+        let longest = &mut longest[usize::from(is_after_death)];
+        *longest = hook.came_at.duration_since(since).unwrap_or_default().max(*longest);
+    }
+    let [usually, after_death] = longest;
+    println!("the healthy endpoint waited up to {usually:.1?}, and {after_death:.1?} when a relay had died");
+    assert!(usually < SILENCE_MAX && after_death < LEASE + SILENCE_MAX);
+}
+
+fn text<'a>(value: &'a Value, key: &str) -> &'a str {
+    value[key].as_str().unwrap_or_else(|| panic!("no {key} in {value}"))
+}
+
+/// Waits for a condition. It asks seldom, since asking costs the processes time, and thousands of tickets take long to draw.
+fn until(what: &str, mut is_so: impl FnMut() -> bool) {
+    let deadline = Instant::now() + PATIENCE * often(1, 5) as u32;
+    let mut pause = Duration::from_millis(10);
+    while !is_so() {
+        assert!(Instant::now() < deadline, "waited in vain until {what}");
+        std::thread::sleep(pause);
+        pause = (pause * 5 / 4).min(Duration::from_secs(1));
+    }
+}

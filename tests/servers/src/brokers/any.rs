@@ -1,0 +1,64 @@
+//! The three brokers as one type, for tests that give a relay all of them.
+
+use super::{BrokerServer, Held, Kafka, Nats, Rabbit};
+use crate::trouble::Trouble;
+
+/// One of the brokers.
+pub enum AnyBroker {
+    /// NATS with JetStream.
+    Nats(Nats),
+    /// Kafka.
+    Kafka(Kafka),
+    /// RabbitMQ.
+    Rabbit(Rabbit),
+}
+
+macro_rules! each {
+    ($any:expr, $broker:ident => $call:expr) => {
+        match $any {
+            AnyBroker::Nats($broker) => $call,
+            AnyBroker::Kafka($broker) => $call,
+            AnyBroker::Rabbit($broker) => $call,
+        }
+    };
+}
+
+impl AnyBroker {
+    /// Starts those that are installed.
+    pub async fn start_all() -> Vec<Self> {
+        let (nats, kafka) = (Nats::start().await.map(Self::Nats), Kafka::start().await.map(Self::Kafka));
+        [nats, kafka, Rabbit::start().await.map(Self::Rabbit)].into_iter().flatten().collect()
+    }
+
+    /// Its name in [`table`](Self::table).
+    pub fn name(&self) -> &'static str {
+        match self {
+            Self::Nats(_) => "nats",
+            Self::Kafka(_) => "kafka",
+            Self::Rabbit(_) => "rabbitmq",
+        }
+    }
+
+    /// Its table in the settings of a relay.
+    pub fn table(&self) -> String {
+        format!("[brokers.{}]\n{}", self.name(), self.settings_toml(self.port()))
+    }
+}
+
+impl BrokerServer for AnyBroker {
+    fn port(&self) -> u16 {
+        each!(self, broker => broker.port())
+    }
+
+    fn settings_toml(&self, port: u16) -> String {
+        each!(self, broker => broker.settings_toml(port))
+    }
+
+    async fn trouble(&mut self, trouble: Option<Trouble>) {
+        each!(self, broker => broker.trouble(trouble).await);
+    }
+
+    async fn held(&self) -> Vec<Held> {
+        each!(self, broker => broker.held().await)
+    }
+}

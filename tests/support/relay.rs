@@ -1,0 +1,50 @@
+//! A relay as a process of its own.
+
+use super::{Cluster, Process, ask, eventually, free_addresses, text};
+use std::collections::BTreeMap;
+use std::net::{SocketAddr, TcpStream};
+
+/// A relay that may call endpoints on loopback. It is killed when this is dropped.
+pub(crate) struct Relay {
+    pub(crate) process: Process,
+    /// Where it serves metrics and health.
+    pub(crate) metrics: SocketAddr,
+}
+
+impl Relay {
+    /// Starts one with this text as its settings, and waits until the groups keep their events for it.
+    pub(crate) fn start(cluster: &Cluster, settings: &str) -> Self {
+        let metrics = free_addresses(1)[0];
+        let file = cluster.root.path().join(format!("relay{}.toml", metrics.port()));
+        std::fs::write(&file, settings).expect("a file");
+        let (nodes, url, address) = (cluster.node_list(), cluster.urls()[0].clone(), metrics.to_string());
+        let mut args = vec!["relay", "--nodes", &nodes, "--public-url", &url, "--relay", text(&file)];
+        args.extend(["--webhook-hosts", "127.0.0.1", "--metrics", &address]);
+        let mut relay = Self { process: Process::start("relay", &args), metrics };
+        eventually("the relay is ready", || {
+            assert!(relay.process.is_running(), "the relay has ended");
+            TcpStream::connect(metrics).ok()?;
+            ask(metrics, "GET /health/ready HTTP/1.1", "").starts_with("HTTP/1.1 200").then_some(())
+        });
+        relay
+    }
+
+    /// The samples of its metrics, named without `vestibule_relay_`.
+    pub(crate) fn figures(&self) -> BTreeMap<String, u64> {
+        let answer = ask(self.metrics, "GET /metrics HTTP/1.1", "");
+        let samples = answer.lines().filter_map(|line| line.strip_prefix("vestibule_relay_")?.rsplit_once(' '));
+        samples.map(|(name, value)| (name.to_owned(), value.parse().expect("a count"))).collect()
+    }
+
+    /// One of those.
+    pub(crate) fn figure(&self, sample: &str) -> u64 {
+        let all = self.figures();
+        *all.get(sample).unwrap_or_else(|| panic!("no {sample} among {all:?}"))
+    }
+}
+
+/// The table `[mail]` for a server on loopback.
+pub(crate) fn mail_table(port: u16) -> String {
+    let addresses = "from = \"tickets@house.example\"\nbounces_to = \"bounces@house.example\"";
+    format!("[mail]\nhost = \"127.0.0.1\"\nport = {port}\nsecurity = \"none\"\n{addresses}\n")
+}
