@@ -18,6 +18,7 @@ mod peers;
 mod places;
 mod processes;
 mod profile;
+mod relay;
 mod searches;
 mod streams;
 
@@ -64,6 +65,8 @@ enum What {
     Night(night::Sizes),
     /// Memory and time at ten times the usual size.
     Growth(growth::Sizes),
+    /// What a relay costs a sale, while its receivers have troubles.
+    Relay(relay::Sizes),
     /// Serves as the bare axum of `peers`.
     #[command(hide = true)]
     Bare { address: SocketAddr },
@@ -105,6 +108,7 @@ async fn main() {
             What::Opening(sizes) => opening::run(&sizes).await,
             What::Night(sizes) => night::run(&sizes).await,
             What::Growth(sizes) => growth::run(&sizes).await,
+            What::Relay(sizes) => relay::run(&sizes).await,
             What::Bare { address } => peers::bare::serve(address).await,
         }
     }

@@ -85,7 +85,8 @@ impl Nodes {
         Self::built_with(groups, &["--config", "profile.release.package.vestibule.strip=false"])
     }
 
-    fn built_with(groups: u32, options: &[&str]) -> Self {
+    /// The same with more options for `cargo build`.
+    pub(crate) fn built_with(groups: u32, options: &[&str]) -> Self {
         let root = directory();
         let binary = build(root.path(), options);
         let held: Vec<TcpListener> =
@@ -216,7 +217,7 @@ impl Nodes {
 }
 
 /// The body of an HTTP answer.
-fn get(address: SocketAddr, path: &str) -> io::Result<String> {
+pub(crate) fn get(address: SocketAddr, path: &str) -> io::Result<String> {
     let mut stream = TcpStream::connect(address)?;
     stream.set_read_timeout(Some(Duration::from_secs(5)))?;
     write!(stream, "GET {path} HTTP/1.1\r\nHost: {address}\r\nConnection: close\r\n\r\n")?;

@@ -1,0 +1,204 @@
+//! What a relay costs a sale. The same crowd buys on a new cluster each time: without a relay, and with one.
+//!
+//! Relay, receivers and crowd run on this machine too. Where cores are few they take time from the sale, so the processor
+//! time of nodes and gateway says more about a cluster whose relay runs elsewhere.
+
+use crate::gateway::{Gateway, OnSale, printed};
+use crate::peers::servers::free_address;
+use crate::processes::{Nodes, PATIENCE, cpu_time, get};
+use crate::{millis, quantile};
+use clap::Args;
+use serde_json::{Value, json};
+use std::process::{Child, Command};
+use std::time::{Duration, Instant};
+use tokio::time::sleep;
+use vestibule_servers::{AnyBroker, BrokerServer, FakeEndpoint, FakeSmtp, Trouble};
+
+#[derive(Debug, Args)]
+pub(crate) struct Sizes {
+    /// People who buy in each sale.
+    #[arg(long, default_value_t = 3_000)]
+    buyers: u32,
+    /// How often each kind of sale is played. The median counts.
+    #[arg(long, default_value_t = 3)]
+    rounds: u32,
+    /// Leave the brokers out, and do not build their clients into the binary.
+    #[arg(long)]
+    no_brokers: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    Without,
+    Troubled,
+    LowestPriority,
+    Healthy,
+}
+
+const KINDS: [(Kind, &str); 4] = [
+    (Kind::Without, "no relay"),
+    (Kind::Troubled, "troubles"),
+    (Kind::LowestPriority, "troubles, nice 19"),
+    (Kind::Healthy, "no troubles"),
+];
+
+/// Each receiver goes through these, one step ahead of the receiver before it.
+const TURNS: [Option<Trouble>; 5] =
+    [None, Some(Trouble::Killed), Some(Trouble::Slow), Some(Trouble::Wrong), Some(Trouble::Full)];
+
+/// How long the buying took; the processor time of nodes, gateway and relay meanwhile; and how much later all was sent.
+type Times = [Duration; 5];
+
+/// Measures and prints.
+pub(crate) async fn run(args: &Sizes) {
+    let mut brokers = if args.no_brokers { Vec::new() } else { AnyBroker::start_all().await };
+    let (mut all, mut turn) = (KINDS.map(|_| Vec::new()), Duration::ZERO);
+    for round in 0..args.rounds {
+        for ((kind, name), sales) in KINDS.into_iter().zip(&mut all) {
+            let times = sell(args, kind, round, turn, &mut brokers).await;
+            if kind == Kind::Without {
+                turn = times[0] / TURNS.len() as u32;
+            }
+            println!("round {}, {name}: {:.2?}", round + 1, times[0]);
+            sales.push(times);
+        }
+    }
+
+    let names: Vec<_> = ["mail", "webhooks"].into_iter().chain(brokers.iter().map(AnyBroker::name)).collect();
+    println!("\nreceivers: {}; the goal is 95 %; processor times are for each buyer", names.join(", "));
+    println!("{:<18} buyers/s   speed  nodes ms  gateway ms  relay ms  all sent after s", "");
+    let medians: [Times; KINDS.len()] = all.map(|sales| {
+        std::array::from_fn(|column| {
+            let mut times: Vec<_> = sales.iter().map(|times| times[column]).collect();
+            times.sort_unstable();
+            quantile(&times, 0.5)
+        })
+    });
+    let buyers = f64::from(args.buyers);
+    for ((_, name), [buying, nodes, gateway, relay, later]) in KINDS.into_iter().zip(medians) {
+        let (rate, speed) = (buyers / buying.as_secs_f64(), 100.0 * medians[0][0].div_duration_f64(buying));
+        let ([nodes, gateway, relay], later) =
+            ([nodes, gateway, relay].map(|it| millis(it) / buyers), later.as_secs_f64());
+        println!("{name:<18} {rate:>8.0} {speed:>5.1} % {nodes:>9.2} {gateway:>11.2} {relay:>9.2} {later:>17.1}");
+    }
+}
+
+/// One sale. A trouble lasts for one `turn`.
+async fn sell(args: &Sizes, kind: Kind, seed: u32, turn: Duration, brokers: &mut Vec<AnyBroker>) -> Times {
+    let nodes = Nodes::built_with(1, if args.no_brokers { &[] } else { &["--features", "vestibule/brokers"] });
+    nodes.settle(&nodes.client()).await;
+    let gateway = Gateway::with_options(&nodes, &["--webhook-hosts", "127.0.0.1"]).await;
+    let sale = OnSale::with_line(&nodes, &gateway, 5 * args.buyers.max(200) as usize, 500).await;
+    let (smtp, endpoint) = (FakeSmtp::start().await, FakeEndpoint::start().await);
+    let mut relay = None;
+    if kind != Kind::Without {
+        relay = Relay::start(&nodes, kind, &smtp, brokers).await;
+        if relay.is_none() && !brokers.is_empty() {
+            println!("SKIPPED: the brokers, since the relay refuses them");
+            brokers.clear();
+            relay = Relay::start(&nodes, kind, &smtp, brokers).await;
+        }
+        assert!(relay.is_some(), "the relay does not start");
+        let added = json!({"url": endpoint.url(), "events": ["*"]}).to_string();
+        let answer = gateway.ask("POST", "/api/v1/webhook-endpoints", &sale.token, &added).await;
+        assert!(matches!(answer, Some((201, _))), "{answer:?}");
+    }
+    // A new endpoint gets events from a second later on.
+    sleep(Duration::from_secs(1)).await;
+
+    let used = || {
+        let relay = relay.as_ref().map(|relay| cpu_time(relay.0.id())).unwrap_or_default();
+        [nodes.pids().into_iter().map(cpu_time).sum(), cpu_time(gateway.id()), relay]
+    };
+    let mut rush = nodes.command();
+    rush.args(["rush", "--url", &format!("http://{}", gateway.address), "--showtime", &sale.showtime.to_string()]);
+    rush.args(["--buyers", &args.buyers.to_string(), "--seed", &seed.to_string()]);
+    // Nobody keeps a place inside that others would have to wait for.
+    rush.args(["--gone", "0%", "--abandon", "0%", "--wait-expiry", "0", "--json"]);
+    let before = used();
+    let mut rush = tokio::task::spawn_blocking(move || printed(&mut rush));
+    let mut trouble = async |step: Option<usize>| {
+        let of = |receiver: usize| step.and_then(|step| TURNS[(step + receiver) % TURNS.len()]);
+        smtp.trouble(of(0));
+        endpoint.trouble(of(1));
+        for (receiver, broker) in (2..).zip(brokers.iter_mut()) {
+            broker.trouble(of(receiver)).await;
+        }
+    };
+    let (has_troubles, mut step) = (matches!(kind, Kind::Troubled | Kind::LowestPriority), 0);
+    let report = loop {
+        trouble(has_troubles.then_some(step)).await;
+        step += 1;
+        tokio::select! {
+            report = &mut rush => break report.expect("the books are in order"),
+            () = sleep(turn), if has_troubles => {}
+        }
+    };
+    let (after, ended) = (used(), Instant::now());
+    trouble(None).await;
+
+    let report: Value = serde_json::from_str(&report).expect("JSON");
+    let mut later = Duration::ZERO;
+    if relay.is_some() {
+        drain(&nodes, &gateway).await;
+        later = ended.elapsed();
+        let paid = report["ordersPaid"].as_u64().expect("a number") as usize;
+        assert!(smtp.mails().len() >= paid && endpoint.count() >= paid, "the relay has done its work");
+    }
+    let buying = Duration::from_secs_f64(report["buyingSeconds"].as_f64().expect("a number"));
+    [buying, after[0] - before[0], after[1] - before[1], after[2] - before[2], later]
+}
+
+/// Retries dead letters until nothing waits.
+async fn drain(nodes: &Nodes, gateway: &Gateway) {
+    let token = printed(nodes.command().args(["ctl", "token", "--admin", "--nodes", &nodes.addresses()]));
+    let deadline = Instant::now() + 5 * PATIENCE;
+    loop {
+        let (_, view) = gateway.ask("GET", "/api/v1/admin/sinks", &token, "").await.expect("an answer");
+        let view: Value = serde_json::from_str(&view).expect("JSON");
+        let sinks = view["sinks"].as_array().expect("a list");
+        if sinks.iter().all(|sink| sink["parked"] == 0 && sink["waitingSince"].is_null()) {
+            return;
+        }
+        for name in sinks.iter().filter(|sink| sink["parked"] != 0).filter_map(|sink| sink["sink"].as_str()) {
+            let path = format!("/api/v1/admin/sinks/{name}/dead-letters");
+            gateway.ask("POST", &path, &token, r#"{"action": "retry"}"#).await;
+        }
+        assert!(Instant::now() < deadline, "not all is sent: {view}");
+        sleep(Duration::from_millis(250)).await;
+    }
+}
+
+/// A relay as a process of its own, killed when this is dropped.
+struct Relay(Child);
+
+impl Drop for Relay {
+    fn drop(&mut self) {
+        self.0.kill().expect("it can be killed");
+        self.0.wait().expect("it ends");
+    }
+}
+
+impl Relay {
+    /// `None` if it ends at once, as one does that is built without the clients of brokers.
+    async fn start(nodes: &Nodes, kind: Kind, smtp: &FakeSmtp, brokers: &[AnyBroker]) -> Option<Self> {
+        let (file, metrics, port) = (nodes.beside().join("relay.toml"), free_address(), smtp.port());
+        let mail =
+            format!("[mail]\nhost = \"127.0.0.1\"\nport = {port}\nsecurity = \"none\"\nfrom = \"a@house.example\"\n");
+        std::fs::write(&file, mail + &brokers.iter().map(AnyBroker::table).collect::<String>()).expect("a file");
+        let (binary, mut command) = (nodes.command(), Command::new("nice"));
+        command.args(["-n", if kind == Kind::LowestPriority { "19" } else { "0" }]).arg(binary.get_program());
+        command.envs(binary.get_envs().filter_map(|(name, value)| Some((name, value?))));
+        command.args(["relay", "--nodes", &nodes.addresses(), "--public-url", "https://tickets.example"]);
+        command.args(["--webhook-hosts", "127.0.0.1", "--metrics", &metrics.to_string(), "--relay"]).arg(file);
+        let (mut relay, deadline) = (Self(command.spawn().expect("the binary starts")), Instant::now() + PATIENCE);
+        while !get(metrics, "/health/ready").is_ok_and(|answer| answer.starts_with("HTTP/1.1 200")) {
+            if relay.0.try_wait().expect("its state can be read").is_some() {
+                return None;
+            }
+            assert!(Instant::now() < deadline, "the relay is not ready");
+            sleep(Duration::from_millis(50)).await;
+        }
+        Some(relay)
+    }
+}
