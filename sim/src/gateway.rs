@@ -10,7 +10,7 @@ use crate::net::SimConnector;
 use crate::options::Options;
 use crate::trace::Trace;
 use crate::web;
-use crate::workload::{Client, Shop, bound, buy, close, keep_catalogue, organise, relay};
+use crate::workload::{Client, Shop, bound, buy, close, correspond, keep_catalogue, organise, relay};
 use futures::FutureExt as _;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -89,6 +89,10 @@ impl Gateway {
             tokio::spawn(keep_catalogue(registrar, options, shop, dice));
             let (caretaker, options, shop, dice) = named("caretaker");
             tokio::spawn(bound(caretaker, options, shop, dice));
+            if self.options.relays > 0 {
+                let (correspondent, options, shop, dice) = named("correspondent");
+                tokio::spawn(correspond(correspondent, options, shop, dice));
+            }
             for sink in ["relay-1", "relay-2"] {
                 let (reader, options, shop, dice) = named(sink);
                 tokio::spawn(relay(reader, sink.to_owned(), options, shop, dice));

@@ -6,6 +6,8 @@ use vestibule_raft::types::NodeId;
 pub(crate) const PORT: u16 = 7101;
 /// The name under which the payment provider sends notices.
 pub const PROVIDER: &str = "provider";
+/// The machines of relays. A run has the first so many.
+pub(crate) const RELAYS: [&str; 3] = ["relay-a", "relay-b", "relay-c"];
 
 /// The name of a node's machine.
 pub fn host_name(node: NodeId) -> String {
@@ -27,7 +29,9 @@ pub(crate) fn is_taken(name: &str) -> bool {
     let sorts = ["buyer", "closer", "gateway", "node", "relay", "visitor", "visitors"];
     let names =
         ["caretaker", "inspector", "offender", "operator", "organiser", "promoter", "registrar", "sink", "world"];
-    name == PROVIDER || names.contains(&name) || name.split_once('-').is_some_and(|(sort, _)| sorts.contains(&sort))
+    [PROVIDER, "correspondent"].contains(&name)
+        || names.contains(&name)
+        || name.split_once('-').is_some_and(|(sort, _)| sorts.contains(&sort))
 }
 
 /// The name of a gateway's machine.

@@ -23,6 +23,7 @@ use crate::options::Options;
 use crate::own::{Complaint, Own};
 use crate::plan::Plan;
 use crate::plant::Plant;
+use crate::relays::Relays;
 use crate::scan;
 use crate::trace::{Mark, Trace};
 use crate::upgrade::Upgrades;
@@ -74,6 +75,7 @@ pub struct World {
     plant: Plant,
     faults: Faults,
     upgrades: Upgrades,
+    relays: Relays,
     shop: Shop,
     checkers: Panel,
     timely: Timely,
@@ -108,6 +110,7 @@ impl World {
         shop.is_organiser_idle = plan.is_organiser_idle;
         let mut plant = Plant::new(&options, &trace, &shop, dice.number());
         let complaint = own.add_hosts(&mut plant, &options, &shop, &trace);
+        let relays = Relays::new(&options, &mut plant, &shop.history);
         let director = Director::new(&plan, &mut plant, &shop, &trace);
         let mut checkers = checkers::all();
         checkers.add(own.checkers);
@@ -122,6 +125,7 @@ impl World {
             plant,
             faults,
             upgrades,
+            relays,
             shop,
             checkers,
             weather: Weather::default(),
@@ -146,6 +150,7 @@ impl World {
         self.shop.set_stage(Stage::Selling);
         self.sell()?;
         self.faults.end(&mut self.plant);
+        self.relays.calm();
         if !self.plan.lull.is_zero() {
             self.begin(LULL, "no more faults, and the sale goes on");
             let until = self.plant.elapsed() + self.plan.lull;
@@ -162,6 +167,7 @@ impl World {
         self.scan_disks()?;
         self.keep_quiet()?;
         self.inspect_gateways()?;
+        self.await_relays()?;
         let mut last = self.look();
         checkers::observe(&mut self.checkers, &mut last)?;
         // A removed node that knows no running node cannot learn of its removal. It still runs, with old data.
@@ -175,6 +181,7 @@ impl World {
         self.summary.edges = self.plant.edges();
         self.summary.webhooks = self.webhooks.counts();
         self.summary.webhooks.extend(self.shop.web.books.counts());
+        self.summary.relays = self.relays.counts();
         self.summary.upgrades = self.upgrades.counts();
         if let Some(step) = self.director.without_effect(&self.plant).filter(|_| self.plan.is_thorough) {
             return Err(Failure::Void(format!("`{step}` never took effect; `thorough = no` lets that pass")));
@@ -202,6 +209,7 @@ impl World {
                 Err(Halt::Stuck(what)) => return Err(Failure::Void(what)),
             }
             self.upgrades.act(&self.plant, false);
+            self.relays.trouble(self.plant.elapsed());
             self.step()?;
             if !self.shop.has_sold() && self.lacks().is_none() {
                 self.shop.note_has_sold();
@@ -267,6 +275,7 @@ impl World {
     fn step(&mut self) -> Result<(), Failure> {
         let ended = self.plant.step().map_err(Failure::Panic)?;
         self.faults.note_ended(&ended, self.plant.elapsed());
+        self.relays.act(&mut self.plant);
         if let Some(what) = self.plant.take_loss() {
             return Err(Violation { checker: "disks", what }.into());
         }
@@ -292,6 +301,7 @@ impl World {
         }
         self.checkers.take_moments().for_each(|moment| *self.summary.moments.entry(moment).or_default() += 1);
         self.webhooks.observe(&look);
+        self.relays.observe(&look);
         self.upgrades.observe(&look, &self.plant);
         Ok(())
     }
@@ -351,5 +361,14 @@ impl World {
         self.run_until("gateways show all that has happened", patience, |world| world.shop.web.is_inspected())?;
         // Whatever fell due in the meantime has to reach all replicas as well.
         self.run_until("all replicas are equal once more", patience, Self::is_still)
+    }
+
+    /// Waits until relays have nothing left to do, and all replicas are equal.
+    fn await_relays(&mut self) -> Result<(), Failure> {
+        if self.options.relays == 0 {
+            return Ok(());
+        }
+        let is_over = |world: &mut Self| world.relays.are_done(&world.plant) && world.is_still();
+        self.run_until("relays have acknowledged every event, and nothing is parked", self.patience(), is_over)
     }
 }

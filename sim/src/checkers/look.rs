@@ -3,6 +3,7 @@
 use super::replica::Replica;
 use crate::history::{Happening, Sent};
 use crate::player::{AppliedEntry, Played};
+use crate::post::Arrival;
 use crate::visits;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -55,6 +56,8 @@ pub struct Look {
     pub visits: Vec<visits::Event>,
     /// Events that sinks were sent in this step, in order for each.
     pub sent: Vec<Sent>,
+    /// What the receivers of relays have taken in this step, in order.
+    pub arrivals: Vec<Arrival>,
     /// The groups on running nodes, for queries.
     pub replicas: BTreeMap<(NodeId, GroupId), Rc<dyn Replica>>,
     /// What the entries did that no node had applied before, in the order of each group's log.

@@ -16,6 +16,7 @@ pub mod audits;
 pub mod chains;
 mod checker;
 pub mod contract;
+pub mod delivered;
 pub mod draw;
 pub mod durability;
 pub mod elections;

@@ -3,9 +3,9 @@
 use super::checker::Checker;
 use super::look::Look;
 use super::{
-    acknowledged, admitted, agreement, audits, chains, contract, draw, durability, elections, inventory, kept, line,
-    linearizable, log_time, logs, money, monotony, one_answer, one_holder, outcomes, owners, paid_once, provider,
-    reads, replay, seats, served, tickets, views, waitlist,
+    acknowledged, admitted, agreement, audits, chains, contract, delivered, draw, durability, elections, inventory,
+    kept, line, linearizable, log_time, logs, money, monotony, one_answer, one_holder, outcomes, owners, paid_once,
+    provider, reads, replay, seats, served, tickets, views, waitlist,
 };
 use crate::moment::Moment;
 use crate::player::Player;
@@ -58,6 +58,7 @@ pub fn all() -> Panel {
         Box::new(replay::Replay::default()),
         Box::new(reads::Reads::default()),
         Box::new(chains::Chains::default()),
+        Box::new(delivered::Delivered::default()),
         Box::new(audits::Audits::default()),
         Box::new(outcomes::Outcomes::default()),
         Box::new(seats::Seats::default()),

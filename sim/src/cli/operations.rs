@@ -27,6 +27,11 @@ const BY_OTHERS: &[&str] = &[
     "DropDraft",
     "ScheduleAccessible",
     "ScheduleOverlapping",
+    // By relays; what they come to is counted under `relays`.
+    "AcknowledgeLeased",
+    "LeaseSink",
+    "ParkDeliveries",
+    "SetStart",
     // By nodes, once all can follow.
     "RaiseLevel",
     // By nodes and the operator; what they come to is counted among the faults.

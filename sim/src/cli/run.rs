@@ -86,6 +86,7 @@ fn report(summary: &Summary) {
     say!("forgotten:{}", list(&summary.forgotten));
     say!("webhooks:{}", list(&summary.webhooks));
     say!("upgrades:{}", list(&summary.upgrades));
+    say!("relays:{}", list(&summary.relays));
     say!("moments:{}", list(&summary.moments));
 }
 

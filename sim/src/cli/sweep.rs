@@ -87,7 +87,7 @@ const VISITS: &[&str] = &[
 ];
 
 /// The counts that are added up, by the word that `run` prints before them.
-const COUNTED: [&str; 12] = [
+const COUNTED: [&str; 13] = [
     "done",
     "refused",
     "unanswered",
@@ -99,6 +99,7 @@ const COUNTED: [&str; 12] = [
     "forgotten",
     "webhooks",
     "upgrades",
+    "relays",
     "moments",
 ];
 
@@ -121,6 +122,9 @@ const WEBHOOKS: &[&str] = &[
 /// What must happen in upgrades at least once: see `Upgrades::counts`.
 const UPGRADES: &[&str] =
     &["back", "dead-ticket", "forward", "led-by-new", "led-by-old", "new-ticket", "raised-in-sale"];
+
+/// What must happen to relays at least once: see `Relays::counts`.
+const RELAYS: &[&str] = &["crashed-after-sending", "parked", "repeated", "retried", "taken-over"];
 
 /// The results of all seeds together.
 struct Totals {
@@ -241,7 +245,8 @@ impl Totals {
         let forgotten = FORGOTTEN.iter().map(|name| ("forgotten", *name));
         let webhooks = WEBHOOKS.iter().map(|name| ("webhooks", *name));
         let upgrades = UPGRADES.iter().map(|name| ("upgrades", *name));
-        let counted = forgotten.chain(webhooks).chain(upgrades);
+        let relays = RELAYS.iter().map(|name| ("relays", *name));
+        let counted = forgotten.chain(webhooks).chain(upgrades).chain(relays);
         let wanted = kinds.chain(passed).chain(edges).chain(calls).chain(visits).chain(counted);
         wanted
             .filter(|(what, name)| count(what, name).unwrap_or(0) == 0)

@@ -120,6 +120,9 @@ impl Upgrade {
     }
 }
 
+/// One seed in this many has relays. Those seeds are odd, so they target no edge, which would need small segments.
+pub(crate) const RELAYS_EVERY: u64 = 10;
+
 /// The fewest requests that must be under way when gateways are stopped, in total, for a run to prove anything.
 const DRAINED_MIN: u64 = 5;
 
@@ -190,6 +193,8 @@ pub struct Options {
     pub seats: usize,
     /// Gateways.
     pub gateways: usize,
+    /// Relays, which share one sink in every shard.
+    pub relays: usize,
     /// Buyers at each gateway.
     pub buyers: usize,
     /// The most time that a buyer thinks between two steps.
@@ -258,6 +263,7 @@ impl Options {
             showtimes: dice.within(1..=SHOWTIMES_MAX as u64) as usize,
             seats: *dice.pick(&[60, 120, 300]),
             gateways: dice.within(1..=2) as usize,
+            relays: 0,
             buyers: dice.within(3..=8) as usize,
             think_max: dice.millis(50..=600),
             hold_ttl: Duration::from_secs(dice.within(3..=8)),
@@ -284,6 +290,9 @@ impl Options {
         options.market.openings.truncate(options.showtimes);
         let longest = usize::try_from(options.segment_len / 2).unwrap_or(usize::MAX);
         options.tuning = Tuning::draw(&mut Dice::new(seed, "tuning"), longest);
+        if seed % RELAYS_EVERY == 1 {
+            options.set_relays(Dice::new(seed, "number of relays").within(2..=3) as usize);
+        }
         options.faults.draw_edge(seed);
         if options.faults.edge.is_some() {
             // Frequent purges and snapshots make a node pass the edge sooner.
@@ -306,6 +315,15 @@ impl Options {
         let mut skew = || dice.within(0..=2 * far) as i64 - far as i64;
         options.base_skew_ms = (0..options.nodes + options.spares).map(|_| skew()).collect();
         options
+    }
+
+    /// Sets the number of relays, and makes room for their longest commands.
+    pub(crate) fn set_relays(&mut self, count: usize) {
+        self.relays = count;
+        if count > 0 {
+            self.segment_len = 1 << 20;
+            self.tuning.proposals.bytes_max = self.tuning.proposals.bytes_max.max(512 << 10);
+        }
     }
 
     /// Makes the queue of proposals short enough for a flood to overflow it.
@@ -395,6 +413,9 @@ impl fmt::Display for Options {
                 "  upgrade: from level {from} to {LEVEL_MAX}, a node at a time, up to {gap_max:?} apart, {back} % \
                  back; clients count for {client_memory:?}"
             )?;
+        }
+        if self.relays > 0 {
+            writeln!(f, "  relays: {}", self.relays)?;
         }
         writeln!(f, "  sale: {}", self.market)?;
         writeln!(f, "  web: {}", self.web)?;

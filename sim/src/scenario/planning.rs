@@ -3,7 +3,7 @@
 use super::script::Script;
 use super::settings::{SETTINGS, plain};
 use crate::kind::Kind;
-use crate::names::{is_taken, visitors_name};
+use crate::names::{RELAYS, is_taken, visitors_name};
 use crate::plan::{Plan, Step, When};
 use crate::sentence::{Act, Demand, Fact, Meaning, Span, Who};
 use std::collections::BTreeSet;
@@ -138,7 +138,7 @@ fn check_name(
     people: &BTreeSet<String>,
     added: &Added,
 ) -> Result<(), String> {
-    let is_service = added.services.contains(&name);
+    let is_service = added.services.contains(&name) || RELAYS[..plan.options.relays].contains(&name);
     let is_host = is_service
         || added.workloads.contains(&name)
         || (1..=plan.options.web.hosts).any(|number| visitors_name(number) == name);

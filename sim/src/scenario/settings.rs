@@ -172,6 +172,9 @@ pub(crate) const SETTINGS: &[Setting] = &[
             (client.attempt_timeout, client.call_timeout) = (seconds(10), seconds(12));
         }
     ),
+    setting!("relays", "0", "0 to 3, from `relay-a` on; they and their receivers fail by themselves", |plan, value| {
+        plan.options.set_relays(number(value, 0..=3)? as usize)
+    }),
     setting!("attempts", "4", "of an HTTP client for one call", |plan, value| {
         plan.options.web.client.attempts_max = number(value, 1..=10)? as u32
     }),

@@ -15,8 +15,19 @@ const SCRIPT: &str = include_str!("../../page/run.js");
 const STYLE: &str = include_str!("../../page/page.css");
 
 /// Those who work for the house or for the simulator. They share one lane.
-const STAFF: [&str; 9] =
-    ["caretaker", "closer-", "inspector", "offender", "organiser", "promoter", "registrar", "relay-", "sink"];
+const STAFF: [&str; 11] = [
+    "caretaker",
+    "closer-",
+    "correspondent",
+    "inspector",
+    "offender",
+    "organiser",
+    "promoter",
+    "registrar",
+    "relay-1",
+    "relay-2",
+    "sink",
+];
 
 /// What stands above the lanes.
 #[derive(Debug, Clone, Serialize)]

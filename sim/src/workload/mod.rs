@@ -9,6 +9,7 @@ mod buyers;
 mod caretaker;
 mod client;
 mod closing;
+mod correspondent;
 mod crowd;
 mod house;
 mod organiser;
@@ -22,6 +23,7 @@ pub use buyers::buy;
 pub use caretaker::{bound, relay};
 pub use client::Client;
 pub use closing::close;
+pub use correspondent::correspond;
 pub use house::ORGANISATION;
 #[cfg(test)]
 pub(crate) use house::{layout, prices};

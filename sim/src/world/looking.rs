@@ -51,6 +51,7 @@ impl World {
         look.happenings = self.shop.history.since(self.happenings);
         self.happenings += look.happenings.len();
         look.sent = self.shop.take_sent();
+        look.arrivals = self.relays.take_arrivals();
         look.visits = self.shop.web.visits.since(self.visits);
         self.visits += look.visits.len();
         look

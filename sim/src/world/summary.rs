@@ -66,6 +66,8 @@ pub struct Summary {
     pub webhooks: BTreeMap<&'static str, u64>,
     /// Counts of an upgrade in mid-sale, see [`Upgrades::counts`](crate::upgrade::Upgrades::counts).
     pub upgrades: BTreeMap<&'static str, u64>,
+    /// What relays did, and what happened to them.
+    pub relays: BTreeMap<&'static str, u64>,
     /// How often each moment of a big night came.
     pub moments: BTreeMap<Moment, u64>,
 }

@@ -1,0 +1,172 @@
+//! Every event reaches each receiver that wants it, at least once. First arrivals are in order for each showtime. A repeat has
+//! the same id, no other event has that id, and nothing arrives that is not in the log.
+//!
+//! A sink is owed no events from before it began, and none that were dropped when it had lapsed. For those it gets
+//! stand-ins, which have a part. They are made from the orders as they stand, so they are in no order and in no log.
+
+use super::{Checker, Look};
+use crate::history::Ask;
+use crate::player::Told;
+use crate::post::{Arrival, SINK, lanes_of};
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
+use vestibule_engine::{EventRecord, GroupId, Lane, Outcome, ParcelId, Sequence, ShardCommand};
+
+/// See the module's documentation.
+#[derive(Default, Clone)]
+pub struct Delivered {
+    groups: BTreeMap<GroupId, Group>,
+    /// What each id stands for.
+    ids: BTreeMap<String, (GroupId, ParcelId)>,
+}
+
+#[derive(Default, Clone)]
+struct Group {
+    log: BTreeMap<Sequence, EventRecord>,
+    /// The last event that the sink has acknowledged. `None` before its first lease.
+    acknowledged: Option<Sequence>,
+    /// Events that the sink is not owed.
+    missed: Vec<RangeInclusive<Sequence>>,
+    /// The first event of each gap.
+    gaps: BTreeSet<Sequence>,
+    /// The first arrival of each parcel in each lane.
+    first: BTreeMap<(Lane, ParcelId), Arrival>,
+    /// The latest event that has arrived in each lane.
+    latest: BTreeMap<Lane, Sequence>,
+}
+
+impl Group {
+    fn follow(&mut self, told: &Told) {
+        let (Ask::Shard(command), Ok(outcome)) = (&told.ask, &told.reply.result) else { return };
+        match (&**command, outcome) {
+            (ShardCommand::LeaseSink(ask), Outcome::Leased { lease }) if ask.sink == SINK => {
+                if self.acknowledged.is_none() || lease.gap.is_some() {
+                    self.missed.push(self.acknowledged.unwrap_or(0) + 1..=lease.acknowledged);
+                }
+                self.gaps.extend(lease.gap.map(|gap| gap.sequence));
+                self.acknowledged = Some(lease.acknowledged);
+            }
+            (ShardCommand::AcknowledgeLeased(ask), _) if ask.sink == SINK => {
+                self.acknowledged = self.acknowledged.max(Some(ask.sequence));
+            }
+            _ => {}
+        }
+    }
+
+    fn take(&mut self, arrival: &Arrival) -> Result<(), String> {
+        let Arrival { lane, id, parcel, .. } = arrival;
+        let (sequence, receiver) = (parcel.record.sequence, lane.receiver);
+        if let Some(first) = self.first.get(&(*lane, parcel.id())) {
+            let is_same = match parcel.part {
+                0 => first.parcel == *parcel,
+                _ => first.parcel.record.event.kind() == parcel.record.event.kind(),
+            };
+            if first.id != *id || !is_same {
+                return Err(format!("a repeat is not the same: receiver {receiver} got {first:?}, then {arrival:?}"));
+            }
+            return Ok(());
+        }
+        self.first.insert((*lane, parcel.id()), arrival.clone());
+        if parcel.part == 0
+            && let Some(latest) = self.latest.insert(*lane, sequence).filter(|latest| *latest > sequence)
+        {
+            return Err(format!("event {sequence} was overtaken on its way to receiver {receiver} by event {latest}"));
+        }
+        Ok(())
+    }
+
+    fn finish(&self) -> Result<(), String> {
+        for Arrival { lane, parcel, .. } in self.first.values() {
+            let record = &parcel.record;
+            let is_real = match parcel.part {
+                0 => self.log.get(&record.sequence) == Some(record),
+                _ => self.gaps.contains(&record.sequence),
+            };
+            if !is_real || !lanes_of(record).any(|wanted| wanted == *lane) {
+                return Err(format!("the log has nothing like this for receiver {}: {parcel:?}", lane.receiver));
+            }
+        }
+        let is_owed = |sequence| self.acknowledged.is_some() && !self.missed.iter().any(|it| it.contains(&sequence));
+        for record in self.log.values().filter(|record| is_owed(record.sequence)) {
+            let (sequence, kind) = (record.sequence, record.event.kind());
+            if let Some(lane) = lanes_of(record).find(|lane| !self.first.contains_key(&(*lane, (sequence, 0)))) {
+                return Err(format!("event {sequence} ({kind}) has never reached receiver {}", lane.receiver));
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Checker for Delivered {
+    fn name(&self) -> &'static str {
+        "delivered"
+    }
+
+    fn observe(&mut self, look: &Look) -> Result<(), String> {
+        for played in &look.played {
+            let group = self.groups.entry(played.group).or_default();
+            group.log.extend(played.events().map(|record| (record.sequence, record.clone())));
+            played.commands.iter().for_each(|told| group.follow(told));
+        }
+        for arrival in &look.arrivals {
+            let (group, meant) = (arrival.group, (arrival.group, arrival.parcel.id()));
+            if let Some(other) = self.ids.insert(arrival.id.clone(), meant).filter(|other| *other != meant) {
+                return Err(format!("two events have the id {}: {other:?} and {meant:?}", arrival.id));
+            }
+            self.groups.entry(group).or_default().take(arrival).map_err(|what| format!("{group}: {what}"))?;
+        }
+        Ok(())
+    }
+
+    fn finish(&mut self, _last: &Look) -> Result<(), String> {
+        self.groups.iter().try_for_each(|(id, group)| group.finish().map_err(|what| format!("{id}: {what}")))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::stage::Stage;
+    use super::*;
+    use vestibule_engine::{LEVEL_MAX, LeaseSink, Parcel, RaiseLevel};
+
+    /// Judges a sink whose receivers get all that they want, in order, but for this change.
+    fn judge(change: impl Fn(&mut Vec<Arrival>)) -> Result<(), String> {
+        let mut stage = Stage::without_line();
+        let looks = [
+            stage.open(),
+            stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })),
+            stage.run(ShardCommand::LeaseSink(LeaseSink { sink: SINK.to_owned(), owner: 1, seconds: 15 })),
+        ];
+        let mut arrivals = Vec::new();
+        for record in looks.iter().flat_map(|look| &look.played).flat_map(|played| played.events()) {
+            let (group, id, parcel) =
+                (stage.group(), record.sequence.to_string(), Parcel { record: record.clone(), part: 0 });
+            arrivals.extend(lanes_of(record).map(|lane| Arrival {
+                group,
+                lane,
+                id: id.clone(),
+                parcel: parcel.clone(),
+            }));
+        }
+        arrivals.sort_by_key(|arrival| arrival.lane);
+        change(&mut arrivals);
+        let mut checker = Delivered::default();
+        looks.iter().chain([&Look { arrivals, ..Look::default() }]).try_for_each(|look| checker.observe(look))?;
+        checker.finish(&Look::default())
+    }
+
+    #[test]
+    fn what_is_lost_late_misnamed_or_made_up_is_noticed() {
+        let is_noticed = |words: &str, change: fn(&mut Vec<Arrival>)| {
+            let what = judge(change).expect_err(words);
+            assert!(what.contains(words), "{what}");
+        };
+        judge(|all| all.extend(all.clone())).expect("all may come twice");
+        is_noticed("never reached", |all| _ = all.remove(0));
+        is_noticed("overtaken", |all| all.swap(0, 1));
+        is_noticed("not the same", |all| all.push(Arrival { id: "another".to_owned(), ..all[0].clone() }));
+        is_noticed("two events", |all| all[1].id = all[0].id.clone());
+        is_noticed("nothing like this", |all| all[0].parcel.record.at.0 += 1);
+        is_noticed("nothing like this", |all| (all[0].parcel.part, all[0].id) = (4, "a stand-in".to_owned()));
+    }
+}

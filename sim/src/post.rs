@@ -1,0 +1,28 @@
+//! What relays deliver, and to whom: one sink with two receivers.
+
+use vestibule_engine::{Event, EventRecord, GroupId, Lane, Parcel};
+
+/// The sink that the relays of a run share.
+pub(crate) const SINK: &str = "post";
+/// Its receivers.
+pub(crate) const RECEIVERS: [u64; 2] = [1, 2];
+
+/// A delivery that a receiver has taken.
+#[derive(Debug, Clone)]
+pub struct Arrival {
+    /// From which group.
+    pub group: GroupId,
+    /// At which receiver, and of which showtime.
+    pub lane: Lane,
+    /// The id by which the receiver knows a repeat.
+    pub id: String,
+    /// What has arrived.
+    pub parcel: Parcel,
+}
+
+/// Where an event goes. The first receiver wants all events of showtimes, and errands. The second wants nothing of the line.
+pub(crate) fn lanes_of(record: &EventRecord) -> impl Iterator<Item = Lane> {
+    let is_wanted = record.showtime.is_some() || matches!(record.event, Event::ErrandAsked { .. });
+    let wants = move |receiver: &u64| is_wanted && (*receiver == 1 || !record.event.kind().starts_with("queue."));
+    RECEIVERS.into_iter().filter(wants).map(|receiver| Lane { receiver, showtime: record.showtime, key: 0 })
+}

@@ -1,0 +1,143 @@
+//! The courier of a simulated relay, and the receivers that it calls.
+
+use crate::dice::Dice;
+use crate::post::{Arrival, SINK, lanes_of};
+use crate::trace::Trace;
+use futures::future::BoxFuture;
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, MutexGuard};
+use std::time::Duration;
+use tokio::sync::Notify;
+use tokio::time::sleep;
+use vestibule_cluster::CallError;
+use vestibule_engine::{EventRecord, GroupId, Lane};
+use vestibule_relay::{Courier, Delivery, Failure, Manner, Sent};
+
+/// A parked lane is given up after so many failures.
+const FAILURES_MAX: u32 = 3;
+
+/// How a receiver behaves.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum Mood {
+    #[default]
+    Well,
+    /// It takes nothing now.
+    Down,
+    /// It takes long, and some of its answers are lost.
+    Slow,
+    /// It says that nothing is to be sent again.
+    Refusing,
+}
+
+/// What can happen to a relay in the middle of a send.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Mishap {
+    /// It crashes when the delivery has arrived, and is not acknowledged.
+    CrashAfter,
+    /// It crashes while the delivery is on its way, which then never arrives.
+    CrashBefore,
+    /// It reaches no node for longer than its lease, but it still reaches the receivers.
+    CutOff,
+    /// Its packets and its sends wait for longer than its lease. Its timers go on.
+    Freeze,
+    /// It is asked to stop, and starts again.
+    Stop,
+}
+
+/// What all couriers of a run share with whoever plays the faults.
+#[derive(Default)]
+pub(super) struct Outside {
+    /// By receiver.
+    pub(super) moods: BTreeMap<u64, Mood>,
+    /// What happens to the relay that sends next.
+    pub(super) next_mishap: Option<Mishap>,
+    /// What has happened in this step, and to which relay.
+    pub(super) mishaps: Vec<(&'static str, Mishap)>,
+    /// Until when a relay is frozen.
+    pub(super) frozen: BTreeMap<&'static str, Duration>,
+    /// What no checker has seen yet.
+    pub(super) arrivals: Vec<Arrival>,
+}
+
+/// Locks what a run has only one thread for.
+pub(super) fn lock<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
+    shared.lock().expect("no holder of this lock panics")
+}
+
+/// The courier of one relay, from its start to its end.
+pub(super) struct SimCourier {
+    pub(super) host: &'static str,
+    pub(super) outside: Arc<Mutex<Outside>>,
+    pub(super) dice: Mutex<Dice>,
+    pub(super) trace: Trace,
+    /// Tells the relay to stop.
+    pub(super) stop: Notify,
+}
+
+impl SimCourier {
+    async fn deliver(&self, group: GroupId, lane: Lane, delivery: &Delivery) -> Result<(), Failure> {
+        let mood = lock(&self.outside).moods.get(&lane.receiver).copied().unwrap_or_default();
+        let way = lock(&self.dice).millis(if mood == Mood::Slow { 100..=600 } else { 1..=8 });
+        sleep(way).await;
+        match mood {
+            Mood::Down => return Err(Failure::Later("it is down".to_owned())),
+            Mood::Refusing => return Err(Failure::Final("it refuses".to_owned())),
+            Mood::Well | Mood::Slow => {}
+        }
+        let mishap = lock(&self.outside).next_mishap.take();
+        if mishap == Some(Mishap::CrashBefore) {
+            // Meanwhile the relay acknowledges what it takes for done.
+            sleep(Duration::from_millis(600)).await;
+            return self.crash(Mishap::CrashBefore).await;
+        }
+        let thaw = lock(&self.outside).frozen.get(self.host).copied().filter(|thaw| *thaw > self.trace.now());
+        if let Some(thaw) = thaw {
+            sleep(thaw - self.trace.now()).await;
+        }
+        self.trace.note(self.host, format!("{} of {group} arrives at receiver {}", delivery.id, lane.receiver));
+        let arrival = Arrival { group, lane, id: delivery.id.clone(), parcel: delivery.parcel.clone() };
+        lock(&self.outside).arrivals.push(arrival);
+        match mishap {
+            Some(Mishap::CrashAfter) => return self.crash(Mishap::CrashAfter).await,
+            Some(Mishap::Stop) => self.stop.notify_one(),
+            _ => {}
+        }
+        lock(&self.outside).mishaps.extend(mishap.map(|mishap| (self.host, mishap)));
+        if mood == Mood::Slow && lock(&self.dice).percent(20) {
+            return Err(Failure::Later("no answer came".to_owned()));
+        }
+        Ok(())
+    }
+
+    /// Never returns: the host is taken down at the end of this step.
+    async fn crash<T>(&self, mishap: Mishap) -> T {
+        lock(&self.outside).mishaps.push((self.host, mishap));
+        std::future::pending().await
+    }
+}
+
+impl Courier for SimCourier {
+    fn sink(&self) -> &str {
+        SINK
+    }
+
+    fn manner(&self) -> Manner {
+        let pause = |failures: u32| (failures < FAILURES_MAX).then(|| Duration::from_millis(300_u64 << failures));
+        Manner { batch: 3, at_once: 2, is_shared: true, pause }
+    }
+
+    fn route<'a>(&'a self, record: &'a EventRecord) -> BoxFuture<'a, Result<Vec<(Lane, u64)>, CallError>> {
+        Box::pin(std::future::ready(Ok(lanes_of(record).map(|lane| (lane, 0)).collect())))
+    }
+
+    fn send<'a>(&'a self, group: GroupId, lane: Lane, deliveries: &'a [Delivery]) -> BoxFuture<'a, Sent> {
+        Box::pin(async move {
+            for (count, delivery) in deliveries.iter().enumerate() {
+                if let Err(failure) = self.deliver(group, lane, delivery).await {
+                    return Sent::Until(count, failure);
+                }
+            }
+            Sent::All("thanks".to_owned())
+        })
+    }
+}

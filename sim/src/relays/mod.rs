@@ -1,0 +1,235 @@
+//! Machines with real relays on them, and what goes wrong with them and their receivers.
+//!
+//! Faults of the run kill relays and cut them off like other hosts. Those that matter most come in the middle of a send, so
+//! they are drawn here and strike in the `courier`.
+
+mod courier;
+
+use crate::checkers::Look;
+use crate::checkers::replica::Running;
+use crate::clock::{SimClock, SimIds};
+use crate::dice::Dice;
+use crate::history::{Ask, History};
+use crate::names::{RELAYS, address, host_name};
+use crate::net::SimConnector;
+use crate::options::{Options, RELAYS_EVERY};
+use crate::plant::{Effect, Plant};
+use crate::player::Told;
+use crate::post::{Arrival, RECEIVERS, SINK};
+use crate::trace::Trace;
+use crate::web::recorder::Recorder;
+use courier::{Mishap, Mood, Outside, SimCourier, lock};
+use std::cell::Cell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+use tokio::sync::Notify;
+use vestibule_cluster::GrpcCluster;
+use vestibule_engine::{GroupId, Outcome, ShardAnswer, ShardCommand, ShardQuery, SinkView};
+use vestibule_relay::Relay;
+
+/// How long a lane may fail before it is parked.
+const PARK_AFTER: Duration = Duration::from_secs(1);
+/// Longer than the lease of a relay.
+const PAST_LEASE: Duration = Duration::from_secs(17);
+/// Mishaps come in turn. A run has time for few, so each seed with relays begins one further on.
+const MISHAPS: [Mishap; 7] = [
+    Mishap::CrashAfter,
+    Mishap::CrashBefore,
+    Mishap::CrashAfter,
+    Mishap::CutOff,
+    Mishap::Stop,
+    Mishap::Freeze,
+    Mishap::CrashAfter,
+];
+
+/// The relays of a run. Most runs have none.
+pub(crate) struct Relays {
+    count: usize,
+    groups: u32,
+    outside: Arc<Mutex<Outside>>,
+    dice: Dice,
+    trace: Trace,
+    /// The place of the next mishap in [`MISHAPS`].
+    turn: usize,
+    /// When it is due. `None` until something arrives: there may be no relay at work.
+    mishap_at: Option<Duration>,
+    /// When each receiver changes its mood.
+    moods_until: BTreeMap<u64, Duration>,
+    heals: Vec<(Duration, Heal)>,
+    /// Groups whose lease was taken and not given back.
+    leased: BTreeSet<GroupId>,
+    /// The receivers and ids of all that has arrived.
+    arrived: BTreeSet<(u64, String)>,
+    counts: BTreeMap<&'static str, u64>,
+}
+
+enum Heal {
+    Boot(&'static str),
+    End(u64),
+}
+
+impl Relays {
+    /// Puts them on the network.
+    pub(crate) fn new(options: &Options, plant: &mut Plant, history: &History) -> Self {
+        let (outside, trace) = (Arc::<Mutex<Outside>>::default(), history.trace());
+        for host in RELAYS.into_iter().take(options.relays) {
+            let (seed, nodes, lives) = (options.seed, options.nodes, Cell::new(0));
+            let (outside, history) = (outside.clone(), history.clone());
+            plant.add_host(host, true, move || {
+                let dice = Dice::new(seed, &format!("{host} in life {}", lives.replace(lives.get() + 1)));
+                run(host, nodes, dice, outside.clone(), history.clone())
+            });
+        }
+        let (mishap_at, moods_until, heals, leased, arrived, counts) = Default::default();
+        let (count, groups, dice) = (options.relays, options.groups, Dice::new(options.seed, "relays"));
+        let turn = (options.seed / RELAYS_EVERY % MISHAPS.len() as u64) as usize;
+        Self { count, groups, outside, dice, trace, turn, mishap_at, moods_until, heals, leased, arrived, counts }
+    }
+
+    /// Changes the moods of receivers, and prepares the next mishap.
+    pub(crate) fn trouble(&mut self, now: Duration) {
+        if self.count == 0 {
+            return;
+        }
+        let mut outside = lock(&self.outside);
+        for receiver in RECEIVERS {
+            if self.moods_until.get(&receiver).is_none_or(|until| *until <= now) {
+                let mood =
+                    *self.dice.weighted(&[(Mood::Well, 4), (Mood::Down, 2), (Mood::Slow, 2), (Mood::Refusing, 1)]);
+                self.trace.note("world", format!("receiver {receiver} is {mood:?}"));
+                outside.moods.insert(receiver, mood);
+                self.moods_until.insert(receiver, now + self.dice.millis(500..=3_500));
+            }
+        }
+        if outside.next_mishap.is_none() && self.mishap_at.take_if(|at| *at <= now).is_some() {
+            outside.next_mishap = Some(MISHAPS[self.turn % MISHAPS.len()]);
+            self.turn += 1;
+        }
+    }
+
+    /// From now on receivers are well, and no mishap begins. Those under way last as long as they were to.
+    pub(crate) fn calm(&mut self) {
+        let mut outside = lock(&self.outside);
+        outside.moods.clear();
+        outside.next_mishap = None;
+    }
+
+    /// Carries out the mishaps of this step, and ends those that are over.
+    pub(crate) fn act(&mut self, plant: &mut Plant) {
+        let (now, mishaps) = (plant.elapsed(), std::mem::take(&mut lock(&self.outside).mishaps));
+        mishaps.into_iter().for_each(|(host, mishap)| self.strike(host, mishap, plant));
+        for (_, heal) in self.heals.extract_if(.., |(due, _)| *due <= now) {
+            match heal {
+                Heal::Boot(host) => plant.boot_host(host),
+                Heal::End(effect) => plant.end(effect),
+            }
+        }
+    }
+
+    fn strike(&mut self, host: &'static str, mishap: Mishap, plant: &mut Plant) {
+        let now = plant.elapsed();
+        let what = match mishap {
+            Mishap::CrashAfter => "crashed-after-sending",
+            Mishap::CrashBefore => "crashed-while-sending",
+            Mishap::CutOff => "cut-off",
+            Mishap::Freeze => "frozen",
+            Mishap::Stop => "stopped",
+        };
+        self.trace.note("world", format!("MISHAP of {host}: {what}"));
+        self.count(what);
+        let nodes = plant.machines.keys().map(|node| host_name(*node));
+        let effects: Vec<Effect> = match mishap {
+            Mishap::CrashAfter | Mishap::CrashBefore => {
+                plant.kill_host(host);
+                return self.heals.push((now + self.dice.millis(100..=5_000), Heal::Boot(host)));
+            }
+            Mishap::Stop => return,
+            Mishap::CutOff => {
+                let cut = |from: &str, to: &str| Effect::Cut { from: from.to_owned(), to: to.to_owned() };
+                nodes.flat_map(|node| [cut(host, &node), cut(&node, host)]).collect()
+            }
+            Mishap::Freeze => {
+                lock(&self.outside).frozen.insert(host, now + PAST_LEASE);
+                nodes.map(|other| Effect::Held { one: host.to_owned(), other }).collect()
+            }
+        };
+        self.heals.extend(effects.into_iter().map(|effect| (now + PAST_LEASE, Heal::End(plant.begin(effect)))));
+    }
+
+    /// What receivers have taken since the last call.
+    pub(crate) fn take_arrivals(&self) -> Vec<Arrival> {
+        std::mem::take(&mut lock(&self.outside).arrivals)
+    }
+
+    /// Counts what relays did.
+    pub(crate) fn observe(&mut self, look: &Look) {
+        for Arrival { lane, id, parcel, .. } in &look.arrivals {
+            let is_first = self.arrived.insert((lane.receiver, id.clone()));
+            self.count(match (is_first, parcel.part) {
+                (false, _) => "repeated",
+                (true, 0) => "arrived",
+                (true, _) => "stand-in",
+            });
+            self.mishap_at.get_or_insert_with(|| look.at + self.dice.millis(3_000..=7_000));
+        }
+        for played in &look.played {
+            played.commands.iter().for_each(|told| self.count_told(played.group, told));
+        }
+    }
+
+    fn count_told(&mut self, group: GroupId, told: &Told) {
+        let (Ask::Shard(command), Ok(outcome)) = (&told.ask, &told.reply.result) else { return };
+        match (&**command, outcome) {
+            (ShardCommand::LeaseSink(ask), Outcome::Leased { lease }) if ask.seconds > 0 => {
+                let is_taken_over = !self.leased.insert(group);
+                self.count(if is_taken_over { "taken-over" } else { "leased" });
+                lease.gap.iter().for_each(|_| self.count("lapsed"));
+            }
+            (ShardCommand::AcknowledgeLeased(ask), _) if ask.seconds == 0 => _ = self.leased.remove(&group),
+            (ShardCommand::ParkDeliveries(_), _) => self.count("parked"),
+            (ShardCommand::MendLanes(_), Outcome::Mended { count: 1.., .. }) => self.count("retried"),
+            _ => {}
+        }
+    }
+
+    fn count(&mut self, what: &'static str) {
+        *self.counts.entry(what).or_default() += 1;
+    }
+
+    /// Whether every event of every shard is acknowledged, and nothing is parked.
+    pub(crate) fn are_done(&self, plant: &Plant) -> bool {
+        let is_done = |sink: &SinkView| sink.waits_since.is_none() && sink.parked == 0;
+        let query = ShardQuery::Sinks(Some(SINK.to_owned()));
+        let is_served = |group| {
+            let nodes = plant.members().into_iter().filter_map(|id| plant.machines[&id].node());
+            nodes.filter_map(|node| Running::of(&node, GroupId(group))).all(
+                |replica| matches!(replica.ask(&query), Ok(ShardAnswer::Sinks(view)) if view.sinks.iter().any(is_done)),
+            )
+        };
+        (1..=self.groups).all(is_served)
+    }
+
+    /// How often each mishap came, how many deliveries arrived and were repeated, and how often a sink was leased, taken
+    /// over from a relay that had not given it back, found lapsed, had something parked, and had that retried.
+    pub(crate) fn counts(&self) -> BTreeMap<&'static str, u64> {
+        self.counts.clone()
+    }
+}
+
+/// Runs a relay, and another one whenever it has stopped.
+async fn run(host: &'static str, nodes: u64, mut dice: Dice, outside: Arc<Mutex<Outside>>, history: History) {
+    let trace = history.trace();
+    loop {
+        let cluster = GrpcCluster::new((1..=nodes).map(address).collect(), Arc::new(SimConnector::new(trace.clone())));
+        let calls = vestibule_relay::calls(Arc::new(Recorder::new(host.to_owned(), cluster, history.clone())));
+        let clock = SimClock::new(trace.clone());
+        clock.set_skew(dice.within(0..=1_000) as i64 - 500);
+        let ids = SimIds::new(Dice::new(dice.number(), "ids"));
+        let (outside, luck) = (outside.clone(), Mutex::new(Dice::new(dice.number(), "courier")));
+        let courier = Arc::new(SimCourier { host, outside, dice: luck, trace: trace.clone(), stop: Notify::new() });
+        let relay = Relay::new(calls, Arc::new(clock), Arc::new(ids), vec![courier.clone()], PARK_AFTER);
+        relay.run(courier.stop.notified()).await;
+        tokio::time::sleep(dice.millis(100..=2_000)).await;
+    }
+}

@@ -1,0 +1,74 @@
+//! In runs with relays: asks for mail to be sent, and looks after dead letters.
+
+use super::{Client, Shop, Stage};
+use crate::dice::Dice;
+use crate::options::Options;
+use crate::post::{RECEIVERS, SINK};
+use tokio::time::sleep;
+use vestibule_engine::{
+    AskErrand, Contact, DirectoryCommand, Errand, GroupId, JoinQueue, Lanes, LanguageCode, MendLanes, NoteMailBounce,
+    OrderId, OrganisationId, PutContact, PutSetting, Redeliver, Remedy, ResendTickets, Secret, SetLanguage,
+    ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, UserId, WriteToHolders,
+};
+
+const LANGUAGE: LanguageCode = LanguageCode(*b"de");
+
+/// Writes to buyers until the run closes, and retries dead letters until it ends.
+pub async fn correspond(client: Client, options: Options, shop: Shop, mut dice: Dice) {
+    let house = shop.await_house().await;
+    loop {
+        sleep(dice.millis(500..=2_000)).await;
+        for group in (1..=options.groups).map(GroupId) {
+            retry(&client, group).await;
+        }
+        if shop.stage() < Stage::Closing && !shop.is_organiser_idle {
+            let showtime = *dice.pick(&house.showtimes);
+            write(&client, house.organisation, showtime, &mut dice).await;
+        }
+    }
+}
+
+async fn retry(client: &Client, group: GroupId) {
+    let Some(ShardAnswer::Sinks(view)) = client.read(group, ShardQuery::Sinks(None), false).await else { return };
+    if view.sinks.iter().any(|sink| sink.given_up > 0) {
+        let ask = MendLanes { sink: SINK.to_owned(), lanes: Lanes::All, remedy: Remedy::Retry };
+        client.shard(group, ShardCommand::MendLanes(ask)).await;
+    }
+}
+
+/// Much of this is refused: the order may not be there, or the line full.
+async fn write(client: &Client, organisation: OrganisationId, showtime: ShowtimeId, dice: &mut Dice) {
+    let (group, receiver) = (showtime.group(), *dice.pick(&RECEIVERS));
+    let ask = async |command| _ = client.shard(group, command).await;
+    match dice.within(0..=3) {
+        0 => {
+            let (subject, text) = ("Doors".to_owned(), "They open at seven.".to_owned());
+            ask(ShardCommand::WriteToHolders(WriteToHolders { showtime, subject, text })).await;
+            let (user, email) = (UserId(dice.wide()), Some("ann@example.org".to_owned()));
+            ask(ShardCommand::JoinQueue(JoinQueue { showtime, user })).await;
+            let contact = Contact { language: LANGUAGE, email, phone: None, push: None, place_code: String::new() };
+            let contact = dice.percent(80).then_some(contact);
+            ask(ShardCommand::PutContact(PutContact { showtime, user, contact })).await;
+        }
+        1 => {
+            let order = OrderId::new(group, dice.within(1..=4));
+            ask(ShardCommand::SetLanguage(SetLanguage { order, language: LANGUAGE })).await;
+            ask(ShardCommand::ResendTickets(ResendTickets { order })).await;
+            ask(ShardCommand::NoteMailBounce(NoteMailBounce { order, address: None, why: "full".to_owned() })).await;
+        }
+        2 => {
+            let (name, value) = (format!("endpoint {receiver}"), dice.percent(80).then(|| Secret("a key".to_owned())));
+            let setting = PutSetting { organisation, name, expected_version: None, value };
+            client.directory(DirectoryCommand::PutSetting(setting)).await;
+            ask(ShardCommand::AskErrand(AskErrand { organisation, errand: Errand::TrialWebhook(receiver) })).await;
+        }
+        _ => {
+            let query = ShardQuery::Tries { sink: SINK.to_owned(), receiver };
+            let Some(ShardAnswer::Tries(tries)) = client.read(group, query, false).await else { return };
+            if !tries.is_empty() {
+                let parcel = dice.pick(&tries).parcel.id();
+                ask(ShardCommand::Redeliver(Redeliver { sink: SINK.to_owned(), receiver, parcel })).await;
+            }
+        }
+    }
+}
