@@ -142,7 +142,7 @@ impl Model {
     fn write_to_holders(&mut self, ask: &WriteToHolders) -> Result<(), Refusal> {
         check_typed(self.level, "subject", &ask.subject, 1, 150)?;
         check_typed(self.level, "text", &ask.text, 1, 5_000)?;
-        self.must_take_place(ask.showtime)?;
+        self.show(ask.showtime)?;
         let message = HolderMessage { at: self.now, subject: ask.subject.clone(), text: ask.text.clone() };
         let messages = &mut self.show_mut(ask.showtime).post.messages;
         let index = messages.len() as u32;
@@ -183,7 +183,11 @@ impl Model {
                 break;
             };
             let state = self.orders[self.order_index(order).unwrap()].state;
-            if state == OrderState::Completed || (state, news) == (OrderState::PendingPayment, News::Moved) {
+            let was_sent_home = !takes_place && matches!(state, OrderState::RefundDue | OrderState::Refunded);
+            if state == OrderState::Completed
+                || was_sent_home
+                || (state, news) == (OrderState::PendingPayment, News::Moved)
+            {
                 self.tell_of(id, Event::BuyerInformed { order, news });
             }
         }

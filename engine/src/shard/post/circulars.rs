@@ -85,7 +85,6 @@ impl Shard {
         check_typed(self.state.rules(), "text", &ask.text, 1, MESSAGE_LEN_MAX)?;
         let (id, now) = (ask.showtime, self.state.now);
         let showtime = self.showtime(id)?;
-        showtime.must_take_place()?;
         let index = self.post.messages_of(id).count();
         if index >= MESSAGES_MAX {
             return Err(Refusal::AtCapacity { what: "messages to ticket holders".into() });
@@ -110,18 +109,25 @@ impl Shard {
         }
     }
 
-    /// Takes the first circular to its next orders, the newest first. A move also concerns those who have yet to pay.
+    /// Takes the first circular to its next orders, the newest first. A move also concerns those who have yet to pay, and a
+    /// message about a show that is called off those whose money goes back.
     pub(super) fn circulate(&self, id: ShowtimeId, agenda: &mut Agenda, events: &mut Events) {
         // When a show begins is no news once it is called off.
-        if self.showtimes[&id].must_take_place().is_err() {
+        let is_off = self.showtimes[&id].must_take_place().is_err();
+        if is_off {
             agenda.circulars.retain(|circular| matches!(circular.news, News::Message(_)));
         }
         let Some(Circular { news, left: before }) = agenda.circulars.pop_front() else { return };
         let left = before.saturating_sub(self.state.bounds.informed_per_step);
         for &counter in self.showtimes[&id].orders[left as usize..before as usize].iter().rev() {
             let order = self.orders.get(counter).expect("a showtime lists orders that exist");
-            if order.state == OrderState::Completed || order.state == OrderState::PendingPayment && news == News::Moved
-            {
+            let is_concerned = match order.state {
+                OrderState::Completed => true,
+                OrderState::PendingPayment => news == News::Moved,
+                OrderState::RefundDue | OrderState::Refunded => is_off,
+                _ => false,
+            };
+            if is_concerned {
                 events.push(id, Event::BuyerInformed { order: order.order, news });
             }
         }

@@ -183,3 +183,16 @@ fn the_places_of_a_drawn_line_are_searched_in_short_looks_and_in_pages() {
     all.sort();
     assert!(all.into_iter().eq((1..=300).map(TicketNumber)));
 }
+
+#[test]
+fn a_message_after_a_cancellation_reaches_those_who_had_paid() {
+    check_sold(expect![[r#"
+        1s org calloff Storm           => done
+        2s org tick                    => done
+        3s org show news               => o5 CalledOff, o4 CalledOff, o3 CalledOff, o2 CalledOff, o1 CalledOff
+        3s org write May We play then. => done
+        3s org show news               => o5 Message(0), o4 Message(0)
+        3020ms org show news           => o2 Message(0)
+        3040ms org show news           => o1 Message(0)
+    "#]]);
+}

@@ -157,11 +157,7 @@ fn write_to_holders() -> Entry {
                 row!(WriteToHolders, "OutOfBounds", |ask| ask.subject = long(151)),
                 row!(WriteToHolders, "OutOfBounds", |ask| ask.text = long(5_001)),
                 row!(WriteToHolders, "NoSuchShowtime", |ask| ask.showtime = another()),
-                row!(WriteToHolders, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
-                apart(
-                    row!(WriteToHolders, "AtCapacity", "5s repeat 20 org write Doors {}", |_ask| {}),
-                    &["ShowtimeCanceled"],
-                ),
+                row!(WriteToHolders, "AtCapacity", "5s repeat 20 org write Doors {}", |_ask| {}),
             ]
         },
         weight: 3,
