@@ -14,6 +14,7 @@ type Slot<T> = Arc<tokio::sync::Mutex<Option<Reading<T>>>>;
 
 struct Reading<T> {
     value: Result<T, CallError>,
+    /// When it began, or when it failed.
     at: Instant,
     /// Whether the cluster gave no answer then. The value is that of an earlier reading, if there was one.
     has_failed: bool,
@@ -35,15 +36,17 @@ impl<K: Hash + Eq, T: Clone> Cache<K, T> {
     /// The value, read anew if it is too old. While the cluster gives no answer, an old one is better than none.
     pub(crate) async fn get(&self, key: K, read: impl Future<Output = Result<T, CallError>>) -> Result<T, CallError> {
         let slot = Arc::clone(self.slots.lock().get_or_insert(key, Slot::default));
+        let asked_at = Instant::now();
         let mut last = slot.lock().await;
-        let is_fresh = |it: &&Reading<T>| it.at.elapsed() < if it.has_failed { FAILURE_AGE_MAX } else { self.age_max };
+        let is_fresh = |it: &&Reading<T>| asked_at < it.at + if it.has_failed { FAILURE_AGE_MAX } else { self.age_max };
         if let Some(reading) = last.as_ref().filter(is_fresh) {
             return reading.value.clone();
         }
+        let begun = Instant::now();
         let value = read.await;
         let has_failed = value.is_err();
         let value = value.or_else(|error| last.take().and_then(|old| old.value.ok()).ok_or(error));
-        *last = Some(Reading { value: value.clone(), at: Instant::now(), has_failed });
+        *last = Some(Reading { value: value.clone(), at: if has_failed { Instant::now() } else { begun }, has_failed });
         value
     }
 

@@ -12,6 +12,7 @@ use vestibule_outbound::{Address, BadAddress};
 pub const ENDPOINTS_MAX: usize = 10;
 /// For how long a secret still signs after it was replaced.
 pub const SECRET_OVERLAP: Millis = Millis::from_secs(24 * 60 * 60);
+const SWITCHES_MAX: usize = 16;
 /// How the names of endpoints begin, as ids and as settings.
 pub(crate) const PREFIX: &str = "endpoint_";
 
@@ -35,6 +36,8 @@ pub struct Endpoint {
     pub former: Option<(Secret, Timestamp)>,
     /// Set if it gets no new events.
     pub off: Option<Off>,
+    /// When it was last switched off and on again, the latest last. A relay may read an event long after its time.
+    pub switched: Vec<Timestamp>,
     /// Stands for the request that has made its secret, so that a repeat of that request changes nothing.
     pub made_by: u64,
 }
@@ -89,7 +92,17 @@ impl Endpoint {
 
     /// Whether it gets an event of this type and time.
     pub fn wants(&self, kind: &str, at: Timestamp) -> bool {
-        self.off.is_none() && at >= self.created_at && self.events.iter().any(|pattern| is_of_type(kind, pattern))
+        let was_on = self.switched.iter().filter(|switched| **switched <= at).count().is_multiple_of(2);
+        was_on && at >= self.created_at && self.events.iter().any(|pattern| is_of_type(kind, pattern))
+    }
+
+    /// Switches it off, or with `None` on.
+    pub fn switch(&mut self, off: Option<Off>, now: Timestamp) {
+        self.switched.extend((self.off.is_some() != off.is_some()).then_some(now));
+        if self.switched.len() > SWITCHES_MAX {
+            self.switched.drain(..2);
+        }
+        self.off = off;
     }
 
     /// Until when the secret before still signs, if it does.
@@ -136,6 +149,35 @@ mod tests {
         let urls = ["http://127.0.0.1:9/a", "https://127.0.0.2/", "http://localhost/", "https://shop.example/"];
         assert_eq!(urls.map(|url| own.address(url).is_ok()), [true, false, false, true]);
         assert!(OwnHosts::default().address(urls[0]).is_err());
+    }
+
+    #[test]
+    fn an_event_is_judged_by_its_own_time_however_late_it_is_read() {
+        let (url, events, secret) = (String::new(), vec!["*".to_owned()], Secret(String::new()));
+        let (created_at, switched) = (Timestamp(10), Vec::new());
+        let mut endpoint = Endpoint {
+            id: 1,
+            version: 0,
+            url,
+            events,
+            created_at,
+            secret,
+            former: None,
+            off: None,
+            switched,
+            made_by: 1,
+        };
+        for (off, at) in
+            [(Some(Off::Gone), 20), (Some(Off::ByHand), 25), (None, 30), (None, 35), (Some(Off::ByHand), 40)]
+        {
+            endpoint.switch(off, Timestamp(at));
+        }
+        let wanted = [9, 19, 20, 29, 30, 39, 40].map(|at| endpoint.wants("orders.completed", Timestamp(at)));
+        assert_eq!(wanted, [false, true, false, false, true, true, false]);
+
+        (50..149).for_each(|at| endpoint.switch((at % 2 == 1).then_some(Off::ByHand), Timestamp(at)));
+        assert!(endpoint.switched.len() <= SWITCHES_MAX);
+        assert_eq!([147, 148].map(|at| endpoint.wants("orders.completed", Timestamp(at))), [false, true]);
     }
 
     #[test]

@@ -39,8 +39,8 @@ pub(crate) struct Show {
     pub(crate) venue: String,
     /// The venue with its address and city.
     pub(crate) place: String,
-    /// The start before its last move.
-    pub(crate) moved_from: Option<Timestamp>,
+    /// The start before its last move, and when that was made.
+    pub(crate) moved: Option<(Timestamp, Timestamp)>,
     /// Why it has moved, or was called off.
     pub(crate) reason: String,
     pub(crate) is_canceled: bool,
@@ -74,7 +74,7 @@ impl Show {
             length: number("lengthMinutes"),
             venue: billing.venue.name.clone(),
             place: place.join(", "),
-            moved_from: billing.moved.as_ref().map(|moved| moved.before),
+            moved: billing.moved.as_ref().map(|moved| (moved.before, moved.at)),
             reason: reason.cloned().unwrap_or_default(),
             is_canceled: cancellation.is_some(),
             uid,
@@ -140,7 +140,7 @@ impl Facts {
             length: Some(150),
             venue: words.word("letter-sample-venue"),
             place: words.word("letter-sample-venue"),
-            moved_from: None,
+            moved: None,
             reason: String::new(),
             is_canceled: false,
             uid: "sample".to_owned(),

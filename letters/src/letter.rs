@@ -16,20 +16,25 @@ const PICTURES_MAX: usize = 10;
 /// Of more tickets it has no PDF: that is behind its link. So a mail stays below a megabyte.
 const ATTACHED_MAX: usize = 50;
 
+/// What a buyer has yet to transfer.
+#[derive(Debug, Clone)]
+pub(crate) struct Owed {
+    pub(crate) amount: String,
+    pub(crate) pay_by: Timestamp,
+    pub(crate) account: Vec<(&'static str, String)>,
+}
+
 /// Why a mail is written, with what only such a mail says. Amounts are in the buyer's language.
 #[derive(Debug, Clone)]
 pub(crate) enum Occasion {
     Tickets,
-    Transfer {
-        amount: String,
-        pay_by: Timestamp,
-        account: Vec<(&'static str, String)>,
-    },
+    Transfer(Owed),
+    Lapsed,
     Turn {
         claim_by: Timestamp,
     },
     Reminder,
-    Moved,
+    Moved(Option<Owed>),
     Canceled {
         back: Option<String>,
     },
@@ -74,14 +79,22 @@ impl Occasion {
     fn kind(&self) -> Option<Kind> {
         Some(match self {
             Self::Tickets => Kind::Tickets,
-            Self::Transfer { .. } => Kind::Transfer,
+            Self::Transfer(_) => Kind::Transfer,
+            Self::Lapsed => Kind::Lapsed,
             Self::Turn { .. } => Kind::Turn,
             Self::Reminder => Kind::Reminder,
-            Self::Moved => Kind::Moved,
+            Self::Moved(_) => Kind::Moved,
             Self::Canceled { .. } => Kind::Canceled,
             Self::Refund { .. } => Kind::Refund,
             Self::Message(_) => return None,
         })
+    }
+
+    fn owed(&self) -> Option<&Owed> {
+        match self {
+            Self::Transfer(owed) | Self::Moved(Some(owed)) => Some(owed),
+            _ => None,
+        }
     }
 
     /// The sentences that a house cannot change, and the words on the button.
@@ -90,23 +103,27 @@ impl Occasion {
         let date = |at| words.date(&facts.moment(at));
         let reason = (!show.reason.is_empty()).then(|| words.say("letter-reason", &[("reason", &show.reason)]));
         let tickets = facts.has_tickets().then_some("letter-open-tickets");
+        let transfer = self.owed().map(|Owed { amount, pay_by, .. }| {
+            words.say("letter-transfer-by", &[("amount", amount), ("when", &date((*pay_by).min(show.starts_at)))])
+        });
+        let do_not_pay = facts.paid.is_none().then(|| words.word("letter-do-not-pay"));
         let (lines, button) = match self {
             Self::Tickets | Self::Reminder | Self::Message(_) => (vec![], tickets),
-            Self::Transfer { amount, pay_by, .. } => {
-                (vec![Some(words.say("letter-transfer-by", &[("amount", amount), ("when", &date(*pay_by))]))], None)
-            }
+            Self::Transfer(_) => (vec![transfer], None),
+            Self::Lapsed => (vec![do_not_pay], None),
             Self::Turn { claim_by } => {
                 let clock = words.clock(&facts.moment(*claim_by));
                 (vec![Some(words.say("letter-turn-by", &[("clock", &clock)]))], Some("letter-open-place"))
             }
-            Self::Moved => (
-                vec![show.moved_from.map(|at| words.say("letter-moved-from", &[("when", &date(at))])), reason],
-                tickets,
-            ),
+            Self::Moved(_) => {
+                let before = show.moved.map(|(before, _)| words.say("letter-moved-from", &[("when", &date(before))]));
+                let unpaid = transfer.map(|transfer| format!("{} {transfer}", words.word("letter-still-unpaid")));
+                (vec![before, reason, unpaid], tickets)
+            }
             Self::Canceled { back: Some(amount) } => {
                 (vec![reason, Some(words.say("letter-back", &[("amount", amount)]))], None)
             }
-            Self::Canceled { back: None } => (vec![reason], None),
+            Self::Canceled { back: None } => (vec![reason, do_not_pay], None),
             Self::Refund { amount } => {
                 let left = words.word(if facts.has_tickets() { "letter-tickets-left" } else { "letter-no-tickets" });
                 (vec![Some(words.say("letter-back", &[("amount", amount)])), Some(left)], tickets)
@@ -158,25 +175,25 @@ impl Letter {
         ];
         let subject = fill(&wording.subject, &values);
         let (said, button) = occasion.said(&facts);
-        let shows_tickets = matches!(occasion, Occasion::Tickets | Occasion::Reminder | Occasion::Moved);
+        let shows_tickets =
+            matches!(occasion, Occasion::Tickets | Occasion::Reminder | Occasion::Moved(_) | Occasion::Refund { .. });
         let count = if shows_tickets { facts.tickets.len() } else { 0 };
         let pictures = if count <= PICTURES_MAX { count } else { 0 };
         let has_pdf = (1..=ATTACHED_MAX).contains(&count) && !matches!(occasion, Occasion::Reminder);
-        let has_calendar =
-            facts.paid.is_some() && matches!(occasion, Occasion::Tickets | Occasion::Moved | Occasion::Canceled { .. });
+        let has_calendar = facts.paid.is_some()
+            && matches!(occasion, Occasion::Tickets | Occasion::Moved(_) | Occasion::Canceled { .. });
         let ticket = |(index, ticket): (usize, &crate::facts::Ticket)| LetterTicket {
             place: ticket.place.clone(),
             mark: ticket.mark.clone(),
             picture: (index < pictures)
                 .then(|| (picture_name(index), words.say("letter-code", &[("seat", &ticket.place)]))),
         };
-        let is_at_door =
-            !matches!(occasion, Occasion::Canceled { .. } | Occasion::Refund { .. } | Occasion::Turn { .. });
+        let is_at_door = facts.has_tickets() || occasion.owed().is_some();
         let order = match facts.paid.as_ref().filter(|_| matches!(occasion, Occasion::Tickets)) {
             Some(paid) => Some(words.say("letter-paid", &[("number", number), ("amount", paid)])),
             None => facts.number.as_ref().map(|number| format!("{} {number}.", words.word("order"))),
         };
-        let account = if let Occasion::Transfer { account, .. } = occasion { account.as_slice() } else { &[] };
+        let account = occasion.owed().map_or(&[][..], |owed| &owed.account);
         let notes = [
             has_pdf.then_some("letter-attached"),
             (button == Some("letter-open-tickets")).then_some("link-secret"),
@@ -258,17 +275,19 @@ impl Letter {
             Kind::Tickets => Occasion::Tickets,
             Kind::Transfer => {
                 let account = crate::writer::account(&facts.house, OrderId::new(vestibule_engine::GroupId(1), 1));
-                Occasion::Transfer { amount, pay_by: soon(7 * 24 * 3_600_000), account }
+                Occasion::Transfer(Owed { amount, pay_by: soon(7 * 24 * 3_600_000), account })
             }
+            Kind::Lapsed => Occasion::Lapsed,
             Kind::Turn => Occasion::Turn { claim_by: soon(120_000) },
             Kind::Reminder => Occasion::Reminder,
-            Kind::Moved => Occasion::Moved,
+            Kind::Moved => Occasion::Moved(None),
             Kind::Canceled => Occasion::Canceled { back: Some(amount) },
             Kind::Refund => Occasion::Refund { amount },
         };
         match kind {
-            Kind::Moved => facts.show.moved_from = Some(Timestamp(facts.show.starts_at.0 - 7 * 24 * 3_600_000)),
-            Kind::Turn => (facts.name, facts.number) = (None, None),
+            Kind::Moved => facts.show.moved = Some((Timestamp(facts.show.starts_at.0 - 7 * 24 * 3_600_000), facts.now)),
+            Kind::Turn => (facts.name, facts.number, facts.tickets) = (None, None, Vec::new()),
+            Kind::Lapsed => (facts.paid, facts.tickets) = (None, Vec::new()),
             Kind::Canceled | Kind::Refund => facts.tickets.clear(),
             _ => {}
         }

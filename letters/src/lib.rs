@@ -37,7 +37,7 @@ pub use files::File;
 pub use house::{House, USUAL_COLOUR, colour_named, colour_text};
 pub use letter::Letter;
 pub use mailbox::{MAILBOX_LEN_MAX, Mailbox};
-pub use reader::{Reader, Stage};
+pub use reader::{AGE_MAX, Reader, Stage};
 pub use wording::{Kind, PLACEHOLDERS, Wording, fill, unknown_placeholder};
 pub use writer::{Turn, Writer};
 

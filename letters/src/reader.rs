@@ -17,7 +17,7 @@ use vestibule_engine::{
 };
 
 /// How long it takes at most until a change shows.
-const AGE_MAX: Duration = Duration::from_secs(1);
+pub const AGE_MAX: Duration = Duration::from_secs(1);
 /// The same for what changes only if a cluster is restored.
 const LONG: Duration = Duration::from_secs(10 * 60);
 

@@ -13,6 +13,8 @@ pub enum Kind {
     Tickets,
     /// It waits for a bank transfer.
     Transfer,
+    /// That has not come in time.
+    Lapsed,
     /// The buyer is called in the queue.
     Turn,
     /// The show is tomorrow.
@@ -27,14 +29,23 @@ pub enum Kind {
 
 impl Kind {
     /// All of them, in the order in which buyers meet them.
-    pub const ALL: [Self; 7] =
-        [Self::Turn, Self::Transfer, Self::Tickets, Self::Reminder, Self::Moved, Self::Canceled, Self::Refund];
+    pub const ALL: [Self; 8] = [
+        Self::Turn,
+        Self::Transfer,
+        Self::Lapsed,
+        Self::Tickets,
+        Self::Reminder,
+        Self::Moved,
+        Self::Canceled,
+        Self::Refund,
+    ];
 
     /// Its name in addresses, settings and the ids of texts.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Tickets => "tickets",
             Self::Transfer => "transfer",
+            Self::Lapsed => "lapsed",
             Self::Turn => "turn",
             Self::Reminder => "reminder",
             Self::Moved => "moved",

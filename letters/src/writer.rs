@@ -7,7 +7,7 @@ use crate::endpoint::{Off, endpoint_name};
 use crate::error::LetterError;
 use crate::facts::{self, Facts, Show, money};
 use crate::house::House;
-use crate::letter::{Letter, Occasion};
+use crate::letter::{Letter, Occasion, Owed};
 use crate::links::order_number;
 use crate::reader::Reader;
 use crate::wording::{Kind, Wording};
@@ -128,14 +128,20 @@ impl Writer {
         let order = &found.bought.order;
         // Most orders that end unpaid call for none, and are spared the rest.
         let has_paid = order.payments.iter().any(|it| it.outcome == PaymentOutcome::Succeeded && it.at <= record.at);
-        if matches!(record.event, Event::OrderCanceled { .. } | Event::OrderExpired { .. }) && !has_paid {
-            return Ok(None);
+        match record.event {
+            Event::OrderCanceled { .. } if !has_paid => return Ok(None),
+            Event::OrderExpired { .. } if !has_paid && !self.is_by_transfer(id).await? => return Ok(None),
+            _ => {}
         }
         let facts = self.facts(&found.bought, found.link, language_of(found.language)).await?;
         let Some(occasion) = self.occasion(record, order, &facts).await? else { return Ok(None) };
         let mut letter = Letter::write(facts, &occasion, None, order.email.clone())?;
         letter.order = Some((id, self.reader.keys().await?.1.tag(id)));
         Ok(Some(letter))
+    }
+
+    async fn is_by_transfer(&self, id: OrderId) -> Result<bool, LetterError> {
+        Ok(self.cluster().money(id).await?.is_some_and(|view| view.dealings.awaits_transfer))
     }
 
     async fn occasion(
@@ -147,20 +153,17 @@ impl Writer {
         let (show, is_unpaid) = (&facts.show, order.state == OrderState::PendingPayment);
         let back = |like| Some(going_back(order, like)).filter(|it| it.amount > 0);
         let written = |amount| money(amount, facts.language);
+        let owed = || {
+            let amount =
+                written(Money { amount: (order.total.amount - order.refund_due.amount).max(0), ..order.total });
+            let account = account(&facts.house, order.order);
+            (is_unpaid && !account.is_empty()).then_some(Owed { amount, pay_by: order.pay_by, account })
+        };
         Ok(match &record.event {
             Event::OrderCompleted { .. } | Event::TicketsRequested { .. } => {
                 facts.has_tickets().then_some(Occasion::Tickets)
             }
-            Event::TransferAwaited { .. } => {
-                let amount =
-                    written(Money { amount: (order.total.amount - order.refund_due.amount).max(0), ..order.total });
-                let account = account(&facts.house, order.order);
-                (is_unpaid && !account.is_empty()).then_some(Occasion::Transfer {
-                    amount,
-                    pay_by: order.pay_by,
-                    account,
-                })
-            }
+            Event::TransferAwaited { .. } => owed().map(Occasion::Transfer),
             // The mail about the cancellation tells of this money.
             Event::RefundDue { reason, .. } if show.is_canceled && *reason == show.reason => None,
             Event::OrderCanceled { .. } if show.is_canceled => None,
@@ -168,9 +171,11 @@ impl Writer {
             Event::RefundDue { amount, .. } => back(*amount)
                 .filter(|all| !is_unpaid && all.amount >= amount.amount)
                 .map(|_| Occasion::Refund { amount: written(*amount) }),
-            Event::OrderCanceled { .. } | Event::OrderExpired { .. } => {
-                back(order.total).map(|all| Occasion::Refund { amount: written(all) })
-            }
+            Event::OrderCanceled { .. } | Event::OrderExpired { .. } => match back(order.total) {
+                Some(all) => Some(Occasion::Refund { amount: written(all) }),
+                // Money that came late may have paid for the order after all.
+                None => (order.state == OrderState::Expired).then_some(Occasion::Lapsed),
+            },
             Event::BuyerInformed { news: News::CalledOff, .. } => {
                 // Refunds from before the cancellation were told of then.
                 let earlier = order
@@ -182,17 +187,26 @@ impl Writer {
                 let left = back(order.total).map(|all| Money { amount: all.amount - earlier, ..all });
                 Some(Occasion::Canceled { back: left.filter(|left| left.amount > 0).map(written) })
             }
-            Event::BuyerInformed { .. } if show.is_canceled || !facts.has_tickets() && !is_unpaid => None,
-            Event::BuyerInformed { news: News::Moved, .. } => Some(Occasion::Moved),
+            Event::BuyerInformed { news: News::Message(index), .. } if show.is_canceled || facts.has_tickets() => {
+                let message = self.reader.message(order.showtime, *index).await?;
+                Some(Occasion::Message(Wording::clone(&message)))
+            }
+            // Whoever has ordered since has never known another start.
+            Event::BuyerInformed { news: News::Moved, .. }
+                if show.moved.is_some_and(|(_, at)| at < order.placed_at) =>
+            {
+                None
+            }
+            Event::BuyerInformed { news: News::Moved, .. } if is_unpaid && !show.is_canceled => {
+                self.is_by_transfer(order.order).await?.then(|| Occasion::Moved(owed()))
+            }
+            Event::BuyerInformed { .. } if !facts.has_tickets() => None,
+            Event::BuyerInformed { news: News::Moved, .. } => Some(Occasion::Moved(None)),
             Event::BuyerInformed { news: News::Reminder, .. } => {
                 // The show may have begun, or moved to a later day.
                 (1..=25 * 60 * 60_000)
                     .contains(&show.starts_at.0.saturating_sub(facts.now.0))
                     .then_some(Occasion::Reminder)
-            }
-            Event::BuyerInformed { news: News::Message(index), .. } => {
-                let message = self.reader.message(order.showtime, *index).await?;
-                Some(Occasion::Message(Wording::clone(&message)))
             }
             _ => None,
         })

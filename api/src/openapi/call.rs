@@ -313,9 +313,11 @@ fn part(name: &str, path: &str) -> Part {
         "endpoint" => id("The endpoint.", "endpoint_5f3a9c01d2e4b687", Code::NoSuchEndpoint),
         "delivery" => id("The `deliveryId` of a try.", "1-42-0", Code::NoSuchDelivery),
         "sink" => id("The name of the sink.", "mail", Code::NoSuchSink),
-        "kind" => {
-            id("`turn`, `transfer`, `tickets`, `reminder`, `moved`, `canceled` or `refund`.", "tickets", Code::NotFound)
-        }
+        "kind" => id(
+            "`turn`, `transfer`, `lapsed`, `tickets`, `reminder`, `moved`, `canceled` or `refund`.",
+            "tickets",
+            Code::NotFound,
+        ),
         "language" => id("`en` or `de`.", "en", Code::NotFound),
         "reference" => {
             id("The last part of the `redirectUrl`.", "order_0008000000005-pay_0000000000001", Code::NotFound)

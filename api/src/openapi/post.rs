@@ -74,7 +74,7 @@ fn mail() -> Vec<Call> {
             .takes_key()
             .takes::<WordingInput>(wording())
             .gives_nothing(202, "A relay will send it")
-            .refuses(&[Code::OutOfBounds, Code::NotRelayed, Code::ShowtimeCanceled, Code::AtCapacity]),
+            .refuses(&[Code::OutOfBounds, Code::NotRelayed, Code::AtCapacity]),
         call("resendTickets", "POST /orders/{order}/resend", "Sends the tickets of a paid order again.")
             .takes_key()
             .gives_nothing(202, "A relay will send them")
@@ -86,7 +86,7 @@ fn mail() -> Vec<Call> {
 fn webhooks() -> Vec<Call> {
     vec![
         call("addEndpoint", "POST /webhook-endpoints", "Adds an endpoint, up to 10.")
-            .about("It gets events from a second later on. Answer with 2xx within 15 seconds. After a 410, or three days of failures, it is switched off.")
+            .about("It gets all events after this answer. Answer with 2xx within 15 seconds. After a 410, or three days of failures, it is switched off.")
             .takes_key()
             .takes::<EndpointInput>(json!({"url": "https://shop.example/hooks", "events": ["orders.*"]}))
             .gives::<EndpointBody>(201, "The endpoint with its secret, which is shown only now")

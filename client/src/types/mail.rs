@@ -34,7 +34,7 @@ pub struct Mails {
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct Wording {
-    /// `turn`, `transfer`, `tickets`, `reminder`, `moved`, `canceled` or `refund`.
+    /// `turn`, `transfer`, `lapsed`, `tickets`, `reminder`, `moved`, `canceled` or `refund`.
     pub kind: String,
     /// Such as `en`.
     pub language: String,

@@ -138,7 +138,8 @@ async fn money_that_goes_back_is_told_of_but_a_part_of_a_transfer_is_not() {
     post.refund(&order, json!({"amount": eur(1_200)})).await;
     let [part] = post.mails().await;
     assert_eq!(part.subject, "Your refund for Hamlet");
-    has(&part.text, &["You get €12 back", "the tickets you still have"]);
+    has(&part.text, &["You get €12 back", "The tickets below stay valid", "Stalls, row"]);
+    assert_eq!(part.attachment_names().len(), 1);
     post.refund(&order, json!({})).await;
     let [rest] = post.mails().await;
     has(&rest.text, &["You get €38 back", "no valid tickets"]);
@@ -166,6 +167,32 @@ async fn money_that_goes_back_is_told_of_but_a_part_of_a_transfer_is_not() {
     post.world.pass(7 * DAY - 3 * MINUTE - 30 * SECOND).await;
     let [back] = post.mails().await;
     has(&back.text, &["You get €10 back"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn who_has_yet_to_transfer_hears_of_a_move_of_the_end_and_of_a_cancellation() {
+    let post = Post::open().await;
+    post.offer_transfers(7).await;
+    post.world.pass(SECOND).await;
+    post.choose_transfer(&post.order("B-1").await).await;
+    // This one is in a checkout, and sees the move there.
+    post.order("B-2").await;
+    let [_] = post.mails().await;
+    change(&post, &post.showtime, "move", json!({"startsAt": "2026-12-27T18:30:00Z", "reason": "Ill"})).await;
+    let [moved] = post.mails().await;
+    has(&moved.text, &["not paid yet", "Please transfer €50", "DE89 3704"]);
+
+    post.run(3 * MINUTE, 4 * SECOND).await;
+    post.world.pass(7 * DAY - 3 * MINUTE - 30 * SECOND).await;
+    let [lapsed] = post.mails().await;
+    has(&lapsed.subject, &["Your reservation has ended"]);
+    has(&lapsed.text, &["don’t pay"]);
+
+    post.choose_transfer(&post.order("B-3").await).await;
+    let [_] = post.mails().await;
+    change(&post, &post.showtime, "cancel", json!({"reason": "Storm"})).await;
+    let [canceled] = post.mails().await;
+    has(&canceled.text, &["Reason: Storm", "don’t pay"]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -219,6 +246,10 @@ async fn a_cancellation_is_one_mail_for_each_order_also_a_free_one() {
     assert!(!free.text.contains('€') && !paid.html.contains("cid:"), "{}", free.text);
     let [entry] = paid.attachments().unwrap().try_into().unwrap();
     has(std::str::from_utf8(&entry.bytes).unwrap(), &["STATUS:CANCELLED"]);
+
+    change(&post, &showtime, "messages", json!({"subject": "We play in May", "text": "You book first."})).await;
+    let [_, message] = post.mails().await;
+    assert_eq!(message.subject, "We play in May");
 
     // Only the show that takes place has a reminder.
     post.world.pass(33 * DAY + 10 * HOUR).await;

@@ -5,7 +5,7 @@ use super::{OPENING, Sample, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{Awaited, EndpointRow, Forms, LaneRow, MailRow, Noted, PostPage, Relayed, SinkRow, TryRow};
 
-const KINDS: [&str; 7] = ["turn", "transfer", "tickets", "reminder", "moved", "canceled", "refund"];
+const KINDS: [&str; 8] = ["turn", "transfer", "lapsed", "tickets", "reminder", "moved", "canceled", "refund"];
 
 fn relayed(mail: bool, sms: bool) -> Relayed {
     let mut relayed = Relayed::default();

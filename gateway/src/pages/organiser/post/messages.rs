@@ -71,16 +71,12 @@ async fn frame(id: ShowtimeId, caller: Caller, visit: Visit, wording: Wording) -
 async fn draw(id: ShowtimeId, caller: Caller, mut visit: Visit, forms: Forms, asks: bool) -> Result<Response, Problem> {
     let desk = visit.desk.clone();
     let (showtime, bill) = patiently(|| desk.own_show_now(caller, id)).await?;
-    let (messages, orders) = (
-        patiently(|| desk.see_messages(caller, id)).await?,
-        patiently(|| desk.see_repayment(caller, id)).await?.waiting,
-    );
+    let messages = patiently(|| desk.see_messages(caller, id)).await?;
+    let counts = patiently(|| desk.see_repayment(caller, id)).await?;
     visit.tell_change(&showtime, Some(&bill));
-    let left = if showtime.particulars().cancellation.is_some() {
-        0
-    } else {
-        MESSAGES_MAX.saturating_sub(messages.len()) as u64
-    };
+    let sent_home =
+        showtime.particulars().cancellation.as_ref().map(|_| counts.under_way + counts.failed + counts.refunded);
+    let (orders, left) = (counts.waiting + sent_home.unwrap_or(0), MESSAGES_MAX.saturating_sub(messages.len()) as u64);
     let sent = messages
         .into_iter()
         .rev()
