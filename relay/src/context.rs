@@ -1,6 +1,8 @@
 //! What all tasks of a relay share.
 
 use crate::metrics::Metrics;
+use parking_lot::Mutex;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::AtomicU32;
 use std::time::Duration;
@@ -24,6 +26,8 @@ pub(crate) struct Context {
     pub(crate) park_after: Duration,
     /// How many leases this relay has.
     pub(crate) leases: AtomicU32,
+    /// When the log last said of each sink that it fails.
+    pub(crate) complaints: Mutex<BTreeMap<String, Instant>>,
     /// Set when the relay is to stop.
     pub(crate) stop: watch::Sender<bool>,
 }
@@ -39,6 +43,14 @@ impl Context {
     pub(crate) fn instant_of(&self, at: Timestamp) -> Instant {
         const FAR: u64 = 365 * 24 * 60 * 60 * 1_000;
         Instant::now() + Duration::from_millis(at.0.saturating_sub(self.clock.now().0).min(FAR))
+    }
+
+    /// Whether the log may say that a sink fails: once a minute, however many deliveries wait for it.
+    pub(crate) fn may_complain(&self, sink: &str) -> bool {
+        let mut all = self.complaints.lock();
+        let may = all.get(sink).is_none_or(|last| last.elapsed() >= Duration::from_secs(60));
+        all.extend(may.then(|| (sink.to_owned(), Instant::now())));
+        may
     }
 
     /// Waits until the relay is to stop.

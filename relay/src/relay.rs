@@ -43,8 +43,18 @@ impl Relay {
         couriers: Vec<Arc<dyn Courier>>,
         park_after: Duration,
     ) -> Self {
-        let (metrics, leases, stop) = (Metrics::default(), AtomicU32::new(0), watch::Sender::new(false));
-        let context = Arc::new(Context { cluster, clock, ids, metrics, park_after, leases, stop });
+        let metrics = Metrics::new(couriers.iter().map(|courier| courier.sink()));
+        let (leases, stop) = (AtomicU32::new(0), watch::Sender::new(false));
+        let context = Arc::new(Context {
+            cluster,
+            clock,
+            ids,
+            metrics,
+            park_after,
+            leases,
+            complaints: Default::default(),
+            stop,
+        });
         Self { context, couriers, groups: AtomicU32::new(0) }
     }
 

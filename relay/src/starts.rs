@@ -4,7 +4,7 @@
 
 use crate::context::{Context, PAUSE};
 use futures::StreamExt;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{sleep, timeout};
@@ -24,15 +24,16 @@ struct Teller {
     context: Arc<Context>,
     /// The versions that shards have.
     told: BTreeMap<ShowtimeId, u64>,
-    has_failed: bool,
+    /// The groups that gave no answer in this look.
+    silent: BTreeSet<GroupId>,
 }
 
 /// Never ends.
 pub(crate) async fn tell_starts(context: Arc<Context>) {
-    let mut teller = Teller { context, told: BTreeMap::new(), has_failed: false };
+    let mut teller = Teller { context, told: BTreeMap::new(), silent: BTreeSet::new() };
     loop {
         if let Ok(sequence) = teller.tell_all().await {
-            let patience = if teller.has_failed { TRY_AGAIN } else { LOOK_AGAIN };
+            let patience = if teller.silent.is_empty() { LOOK_AGAIN } else { TRY_AGAIN };
             // Whatever ends it, all are looked at next.
             let _ = timeout(patience, teller.follow(sequence)).await;
         }
@@ -45,13 +46,16 @@ impl Teller {
     async fn tell_all(&mut self) -> Result<Sequence, CallError> {
         let from = Timestamp(self.context.clock.now().0.saturating_sub(PAST));
         let (mut after, mut first, mut current) = (None, None, BTreeMap::new());
-        self.has_failed = false;
+        self.silent.clear();
         loop {
             let page = self.context.cluster.starts(from, after).await?;
             let sequence = *first.get_or_insert(page.sequence);
             for start in page.starts {
                 // One group that is dead must not keep the others from hearing.
-                self.has_failed |= self.tell(&start).await.is_err();
+                let group = start.showtime.group();
+                if !self.silent.contains(&group) && self.tell(&start).await.is_err() {
+                    self.silent.insert(group);
+                }
                 current.extend(self.told.get_key_value(&start.showtime));
             }
             after = page.next;

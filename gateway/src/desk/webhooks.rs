@@ -59,6 +59,11 @@ fn mark(request: RequestId) -> u64 {
     (request.0 as u64).max(1)
 }
 
+/// Relays keep the endpoints of a house for a moment. Whatever happens after this wait is sent by the new ones.
+async fn until_relays_know() {
+    sleep(vestibule_letters::AGE_MAX).await;
+}
+
 impl Desk {
     fn checked_url(&self, url: &str) -> Result<String, Fault> {
         let address = self.post.own_hosts.get().cloned().unwrap_or_default().address(url.trim());
@@ -92,9 +97,22 @@ impl Desk {
             None => {}
         }
         let (created_at, secret) = (self.clock.now(), Endpoint::draw_secret(&*self.ids));
-        let made = Endpoint { id, version: 0, url, events, created_at, secret, former: None, off: None, made_by: id };
+        let made = Endpoint {
+            id,
+            version: 0,
+            url,
+            events,
+            created_at,
+            secret,
+            former: None,
+            off: None,
+            switched: Vec::new(),
+            made_by: id,
+        };
         let applied = self.cluster.directory(RequestId(self.ids.draw()), made.stored(house.id)).await?;
-        applied.done(None, |_| Ok(made))
+        let done = applied.done(None, |_| Ok(made))?;
+        until_relays_know().await;
+        Ok(done)
     }
 
     /// Changes an endpoint as it is now. It counts as a repeat if that changes nothing.
@@ -132,10 +150,12 @@ impl Desk {
         let done = self.amend_endpoint(caller, name, |endpoint| {
             url.iter().for_each(|url| endpoint.url.clone_from(url));
             events.iter().for_each(|events| endpoint.events.clone_from(events));
-            endpoint.off = change.is_on.map_or(endpoint.off, |is_on| (!is_on).then_some(Off::ByHand));
+            endpoint
+                .switch(change.is_on.map_or(endpoint.off, |is_on| (!is_on).then_some(Off::ByHand)), self.clock.now());
         });
         let endpoint = done.await?.value;
         if endpoint.off.is_none() {
+            until_relays_know().await;
             self.mend_everywhere(WEBHOOKS, Lanes::Of(endpoint.id), Remedy::Retry).await?;
         }
         Ok(endpoint)

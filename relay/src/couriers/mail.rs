@@ -9,8 +9,10 @@ use std::sync::Arc;
 use tokio::sync::Semaphore;
 use vestibule_cluster::CallError;
 use vestibule_engine::{Errand, Event, EventRecord, GroupId, Lane, NoteMailBounce, OrderId, ShardCommand};
-use vestibule_letters::{Letter, Mailbox, Writer, sinks};
+use vestibule_letters::{Letter, LetterError, Mailbox, Writer, sinks};
 use vestibule_mail::{Mail, Part, Smtp, Unsent};
+
+const RESENT_PER_HOUR: usize = 300;
 
 /// Where mail goes.
 #[derive(Clone)]
@@ -39,6 +41,8 @@ pub(crate) struct MailCourier {
     slots: Semaphore,
     /// For addresses that are not those of orders.
     quota: Quota,
+    /// For each showtime: a box office can give an order any address.
+    resent: Quota,
 }
 
 impl MailCourier {
@@ -46,7 +50,15 @@ impl MailCourier {
         let at_once = if let Outlet::Server(smtp) = outlet { smtp.connections() } else { 2 };
         [(Stream::Orders, 30), (Stream::News, 0), (Stream::Turns, 3)].map(|(stream, per_hour)| {
             let (writer, outlet, slots) = (Arc::clone(writer), outlet.clone(), Semaphore::new(at_once));
-            Arc::new(Self { stream, writer, outlet, at_once, slots, quota: Quota::new(per_hour) }) as _
+            Arc::new(Self {
+                stream,
+                writer,
+                outlet,
+                at_once,
+                slots,
+                quota: Quota::new(per_hour),
+                resent: Quota::new(RESENT_PER_HOUR),
+            }) as _
         })
     }
 
@@ -80,7 +92,11 @@ impl MailCourier {
             }
             (Event::ErrandAsked { organisation, errand }, _) => {
                 let letter = self.writer.errand(*organisation, errand).await?;
-                letter.filter(|_| self.quota.allows(&organisation.to_string(), id))
+                let is_trial = matches!(**errand, Errand::TrialMail { .. });
+                letter.filter(|_| !is_trial || self.quota.allows(&organisation.to_string(), id))
+            }
+            (Event::TicketsRequested { .. }, _) if !self.resent.allows(&format!("{:?}", lane.showtime), id) => {
+                return Err(Failure::Later(format!("tickets were sent again {RESENT_PER_HOUR} times in an hour")));
             }
             _ => self.writer.about_order(OrderId::new(group, lane.key), record).await?,
         })
@@ -96,17 +112,20 @@ impl MailCourier {
                 return Ok(Sent::All(String::new()));
             }
         };
-        let (order, id) = (letter.order.as_ref().map(|(order, _)| *order), delivery.id.clone());
-        let made = tokio::task::spawn_blocking(move || mail_of(id, letter)).await;
-        let mail = made.map_err(|error| Failure::Final(error.to_string()))??;
-        match smtp.send(&mail).await {
+        let ((order, tag), to, id) = (letter.order.clone().unzip(), letter.to.clone(), delivery.id.clone());
+        let make = async {
+            let made = tokio::task::spawn_blocking(move || mail_of(id, letter)).await;
+            made.map_err(|error| Unsent::Refused(error.to_string()))?
+                .map_err(|error| Unsent::Refused(error.to_string()))
+        };
+        match smtp.make_and_send(&to, tag.as_deref(), make).await {
             Ok(()) => Ok(Sent::All(String::new())),
             Err(Unsent::Later(why)) => Err(Failure::Later(why)),
             Err(Unsent::Refused(why)) => Err(Failure::Final(why)),
             // That is no dead letter: only the box office can mend it, with another address.
             Err(Unsent::Bounced(why)) => {
                 if let Some(order) = order {
-                    let note = NoteMailBounce { order, address: Some(mail.to), why: shortened(&why) };
+                    let note = NoteMailBounce { order, address: Some(to), why: shortened(&why) };
                     self.writer.cluster().tell_shard(group, ShardCommand::NoteMailBounce(note)).await?;
                 }
                 Ok(Sent::Lost(why))
@@ -116,7 +135,7 @@ impl MailCourier {
 }
 
 /// Makes the files of a letter, which takes some milliseconds.
-fn mail_of(id: String, letter: Letter) -> Result<Mail, Failure> {
+fn mail_of(id: String, letter: Letter) -> Result<Mail, LetterError> {
     let parts = |files: Vec<vestibule_letters::File>| {
         files.into_iter().map(|file| Part { name: file.name, media_type: file.media_type, bytes: file.bytes }).collect()
     };

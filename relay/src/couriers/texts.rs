@@ -115,11 +115,13 @@ impl TextCourier {
         let Some(ticket) = turns::ticket_of(lane) else { return Ok(Sent::Moot) };
         let Some(turn) = self.writer.turn(ticket).await? else { return Ok(Sent::Moot) };
         let to = if self.way == Way::Sms { &turn.contact.phone } else { &turn.contact.push };
-        let countries = self.settings.countries.as_ref();
-        let is_paid_for = |to: &&str| countries.is_none_or(|all| all.iter().any(|prefix| to.starts_with(prefix)));
-        let Some(to) = to.as_deref().filter(is_paid_for).filter(|to| self.quota.allows(to, &delivery.id)) else {
+        let Some(to) = to.as_deref() else { return Ok(Sent::Moot) };
+        if self.settings.countries.as_ref().is_some_and(|all| !all.iter().any(|prefix| to.starts_with(prefix))) {
+            return Ok(Sent::Lost("the number is of none of the countries".to_owned()));
+        }
+        if !self.quota.allows(to, &delivery.id) {
             return Ok(Sent::Moot);
-        };
+        }
         let values = [to, &turn.text, &turn.title, &turn.link, turn.contact.language.as_str(), &delivery.id];
         let values: Vec<_> = PLACEHOLDERS.into_iter().zip(values).collect();
         let body = with_texts(&self.settings.body.clone().into(), &mut |text| fill(text, &values));

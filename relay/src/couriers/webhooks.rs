@@ -105,8 +105,9 @@ impl WebhookCourier {
     async fn switch_off(&self, group: GroupId, house: OrganisationId, id: u64, why: Off) -> Result<(), CallError> {
         let (cluster, found) = (self.writer.cluster(), self.writer.reader().house_now(house).await?);
         let Some(endpoint) = found.endpoint(id).filter(|endpoint| endpoint.off.is_none()) else { return Ok(()) };
-        let change = Endpoint { off: Some(why), ..endpoint.clone() }.stored(house);
-        if cluster.directory(self.writer.request(), change).await?.result.is_ok() {
+        let mut endpoint = endpoint.clone();
+        endpoint.switch(Some(why), self.writer.now());
+        if cluster.directory(self.writer.request(), endpoint.stored(house)).await?.result.is_ok() {
             let errand = AskErrand { organisation: house, errand: Errand::EndpointOff(id) };
             cluster.shard(group, self.writer.request(), ShardCommand::AskErrand(errand)).await?;
         }
@@ -131,7 +132,11 @@ impl Courier for WebhookCourier {
             let Some(showtime) = record.showtime.filter(|_| EVENT_TYPES.contains(&kind)) else {
                 return Ok(trial_of(&record.event).map(|(_, endpoint)| lane(endpoint)).into_iter().collect());
             };
-            let house = reader.house(reader.house_of(showtime).await?).await?;
+            let house = match reader.house(reader.house_of(showtime).await?).await {
+                // A restored directory may lack a house. It has no endpoints then, and must not hold up the others.
+                Err(CallError::Bug(_)) => return Ok(Vec::new()),
+                house => house?,
+            };
             Ok(house.endpoints.iter().filter(|it| it.wants(kind, record.at)).map(|it| lane(it.id)).collect())
         })
     }

@@ -175,6 +175,12 @@ impl Shift {
         self.backlog.settle(lane, delivered.len());
         let is_in_the_way = manner.is_shared && self.backlog.is_in_the_way(lane, now, context.park_after);
         let (failing_for, before) = failure.as_ref().map(|_| self.backlog.count_failure(lane, now)).unwrap_or_default();
+        if let Some(Failure::Later(why)) = &failure
+            && !manner.is_shared
+            && context.may_complain(self.post.courier.sink())
+        {
+            tracing::warn!(sink = self.post.courier.sink(), why, "a receiver fails: its deliveries wait");
+        }
         let setback = match &failure {
             None if is_in_the_way => Setback { next_at: Some(context.clock.now()), why: "it is slow".to_owned() },
             None => return self.backlog.go_on(lane, Some(now)),
