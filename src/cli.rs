@@ -38,6 +38,8 @@ impl Cli {
     pub(crate) fn log(&self) -> &str {
         let usual = match self.command {
             None | Some(Command::Demo(_)) => "warn,openraft=off",
+            // The clients of brokers say something of every try. A relay says once a minute why a receiver fails.
+            Some(Command::Relay(_)) => "warn,vestibule=info,async_nats=off,rskafka=off,amqprs=off",
             Some(_) => "warn,vestibule=info,openraft=off",
         };
         self.log.as_deref().unwrap_or(usual)
