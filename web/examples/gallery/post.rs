@@ -14,10 +14,10 @@ fn relayed(mail: bool, sms: bool) -> Relayed {
 }
 
 fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&str>) -> Forms {
+    let values = values.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect();
     let mut forms = Forms::default();
-    forms.values = values.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect();
-    forms.wrong = wrong.iter().map(|&(name, why)| (name.to_owned(), why)).collect();
-    forms.done = done.map(str::to_owned);
+    forms.wrong.extend(wrong.iter().map(|&(name, why)| (name.to_owned(), why)));
+    (forms.values, forms.done) = (values, done.map(str::to_owned));
     forms
 }
 
@@ -68,7 +68,7 @@ fn of_mail(samples: &mut Vec<Sample>) {
         "contact-wrong",
         contact(forms(&[("email", "a"), ("phone", "0")], &[("email", "own-email"), ("phone", "mobile")], None)),
     );
-    let mut saved = forms(&[("email", "buyer@example.org")], &[], None);
+    let mut saved = forms(&[("email", "buyer@example.org"), ("phone", "+447700900123")], &[], None);
     saved.saved.clone_from(&saved.values);
     add(samples, "contact-saved", contact(saved));
 
