@@ -116,7 +116,9 @@ impl Shard {
         let mut lines = Vec::new();
         for payment in self.older_payments.of(order.order).chain(&order.payments) {
             let kind = if payment.refund { Kind::Refund } else { Kind::Payment };
-            let has_transaction = transactions.iter().any(|it| (it.id, it.kind) == (payment.payment, kind));
+            // One that was opened under this id afterwards has no line that could stand for it.
+            let has_transaction =
+                transactions.iter().any(|it| (it.id, it.kind) == (payment.payment, kind) && it.moved_at.is_some());
             if payment.outcome == PaymentOutcome::Succeeded && !has_transaction {
                 let bare = Transaction::new(payment.payment, kind, "", payment.amount, payment.at);
                 lines.push(line(&bare, payment.at, sign(kind)));

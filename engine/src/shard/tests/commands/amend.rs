@@ -22,7 +22,7 @@ fn cancel_showtime() -> Entry {
                 row!(CancelShowtime, "NoSuchShowtime", |ask| ask.showtime = another()),
             ]
         },
-        weight: 5,
+        weight: 7,
         // Nothing is sold afterwards, so it comes late.
         may_matter: |model, _| model.orders.len() > 3,
         draw: |dice, model, of| {

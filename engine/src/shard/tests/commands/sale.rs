@@ -222,7 +222,7 @@ fn await_opening() -> Entry {
                 row!(AwaitOpening, "WrongQueueState", "5s org close showtime=2", |_ask| {}),
             ]
         },
-        weight: 6,
+        weight: 12,
         may_matter: |model, show| !is_ahead(show) && show.sale.opens_at.is_none_or(|at| at > model.now),
         draw: |_, _, &Subject { showtime, .. }| ShardCommand::AwaitOpening(AwaitOpening { showtime }),
     }
@@ -331,7 +331,7 @@ fn count_addresses() -> Entry {
         samples: vec![(430, ShardCommand::CountAddresses(CountAddresses { showtime: SHOWTIME, counts: true }))],
         granted: vec![(ShardCommand::CountAddresses(CountAddresses { showtime: SHOWTIME, counts: true }), nothing)],
         refused: |_| vec![row!(CountAddresses, "NoSuchShowtime", |ask| ask.showtime = another())],
-        weight: 4,
+        weight: 10,
         may_matter: |_, _| true,
         draw: |dice, _, &Subject { showtime, .. }| {
             ShardCommand::CountAddresses(CountAddresses { showtime, counts: !dice.one_in(3) })

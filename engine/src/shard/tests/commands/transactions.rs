@@ -311,7 +311,7 @@ fn await_transfer() -> Entry {
                 row!(AwaitTransfer, "PaymentInProgress", "5s eve begin o1 p1", |_ask| {}),
             ]
         },
-        weight: 12,
+        weight: 20,
         may_matter: |model, _| !model.transfers.is_empty() && has_order(model, OrderState::PendingPayment),
         draw: |dice, model, of| awaited(of.order, model.now.0 + dice.pick(&[0, 30_000, 1 << 40, 1 << 40])),
     }
