@@ -233,9 +233,9 @@ fn change_hold() -> Entry {
         draw: |dice, model, of| {
             let add = (!dice.one_in(3)).then(|| of.choice(dice));
             let remove = (add.is_none() && !dice.one_in(10) || dice.one_in(2)).then(|| of.part(dice, model));
-            // Offers are rare, and changing one is refused, so this picks one half of the time.
+            // Offers are rare, and changing one is refused, so this mostly picks one.
             let offered = model.entry_views().iter().find_map(|entry| Some((entry.hold?, entry.user)));
-            let (hold, user) = offered.filter(|_| dice.one_in(2)).unwrap_or(of.hold);
+            let (hold, user) = offered.filter(|_| !dice.one_in(8)).unwrap_or(of.hold);
             ShardCommand::ChangeHold(ChangeHold { hold, user, add, remove })
         },
     }

@@ -222,7 +222,7 @@ fn await_opening() -> Entry {
                 row!(AwaitOpening, "WrongQueueState", "5s org close showtime=2", |_ask| {}),
             ]
         },
-        weight: 12,
+        weight: 30,
         may_matter: |model, show| !is_ahead(show) && show.sale.opens_at.is_none_or(|at| at > model.now),
         draw: |_, _, &Subject { showtime, .. }| ShardCommand::AwaitOpening(AwaitOpening { showtime }),
     }

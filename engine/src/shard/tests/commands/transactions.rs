@@ -313,7 +313,13 @@ fn await_transfer() -> Entry {
         },
         weight: 20,
         may_matter: |model, _| !model.transfers.is_empty() && has_order(model, OrderState::PendingPayment),
-        draw: |dice, model, of| awaited(of.order, model.now.0 + dice.pick(&[0, 30_000, 1 << 40, 1 << 40])),
+        draw: |dice, model, of| {
+            let may_wait =
+                |it: &&OrderView| it.state == OrderState::PendingPayment && model.transfers.contains_key(&it.showtime);
+            let fitting = model.orders.iter().rfind(may_wait).filter(|_| !dice.one_in(4));
+            let order = fitting.map_or(of.order, |it| (it.order, it.user));
+            awaited(order, model.now.0 + dice.pick(&[0, 30_000, 1 << 40, 1 << 40]))
+        },
     }
 }
 
