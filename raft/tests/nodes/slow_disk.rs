@@ -15,7 +15,7 @@ const COMMITS: u128 = 21;
 const SLOW: Duration = Duration::from_millis(300);
 
 /// How often to measure. On a busy machine a leader may lose its leadership meanwhile, which spoils the measurement.
-const ATTEMPTS: u128 = 2;
+const ATTEMPTS: u128 = 4;
 
 /// The number of concurrent clients in a steady load. With one, the log would be idle between two commits.
 const ASKERS: u128 = 8;
