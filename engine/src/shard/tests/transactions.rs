@@ -216,3 +216,23 @@ fn a_refund_that_has_failed_at_its_provider_is_not_done_by_an_older_report() {
     world.run(&format!("4s gw repay o1 r{refund} no 7"));
     assert!(world.run(&format!("5s gw repay o1 r{refund} ok 7")).ends_with("captured 7, due 7"));
 }
+
+#[test]
+fn a_refund_stays_in_the_ledger_when_its_id_is_opened_in_another_currency() {
+    let (mut world, order) = (World::new(), OrderId::new(GROUP, 1));
+    let lines = "0s org sale passthrough; 1s ann hold A1; 1s ann order h1; 2s ann pay o1 p1 ok 5000 USD; \
+                 3s ann pay o1 p2 ok 5000; 4s ann pay o1 p3 ok 5000; 4s org raise 3";
+    for line in lines.split("; ") {
+        world.run(line);
+    }
+    let DueRefund { refund, amount, .. } = *world.shard.due_refunds.get(1).unwrap();
+    let returned = RecordRefund { order, refund, outcome: PaymentOutcome::Succeeded, amount };
+    world.apply(5_000, None, ShardCommand::RecordRefund(returned));
+    let before = world.show_money("ledger");
+    assert!(before.contains("Refund -5000"), "{before}");
+
+    let amount = Money { currency: Currency(*b"USD"), ..amount };
+    let opened = OpenRefund { order, refund, of: None, way: "card".into(), amount };
+    assert!(world.apply(6_000, None, ShardCommand::OpenRefund(opened)).ends_with("is Open"));
+    assert_eq!(world.show_money("ledger"), before);
+}
