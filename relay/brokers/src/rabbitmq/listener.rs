@@ -8,8 +8,11 @@ use amqprs::{Ack, BasicProperties, Cancel, Close, CloseChannel, Nack, Return};
 use async_trait::async_trait;
 use tokio::sync::mpsc;
 
+/// One message is under way at a time. A broker that says more than this has to wait until it is read.
+const NEWS_MAX: usize = 16;
+
 #[derive(Clone)]
-pub(super) struct Listener(mpsc::UnboundedSender<News>);
+pub(super) struct Listener(mpsc::Sender<News>);
 
 pub(super) enum News {
     /// The broker has dealt with the message of this number.
@@ -25,26 +28,26 @@ pub(super) enum News {
 }
 
 impl Listener {
-    pub(super) fn new() -> (Self, mpsc::UnboundedReceiver<News>) {
-        let (sender, news) = mpsc::unbounded_channel();
+    pub(super) fn new() -> (Self, mpsc::Receiver<News>) {
+        let (sender, news) = mpsc::channel(NEWS_MAX);
         (Self(sender), news)
     }
 
-    fn tell(&self, news: News) {
+    async fn tell(&self, news: News) {
         // A session that has ended needs no news.
-        let _ = self.0.send(news);
+        let _ = self.0.send(news).await;
     }
 }
 
 #[async_trait]
 impl ConnectionCallback for Listener {
     async fn close(&mut self, _: &Connection, close: Close) -> Result<(), Error> {
-        self.tell(News::Closed(close.reply_text().clone()));
+        self.tell(News::Closed(close.reply_text().clone())).await;
         Ok(())
     }
 
     async fn blocked(&mut self, _: &Connection, reason: String) {
-        self.tell(News::Blocked(reason));
+        self.tell(News::Blocked(reason)).await;
     }
 
     async fn unblocked(&mut self, _: &Connection) {}
@@ -55,7 +58,7 @@ impl ConnectionCallback for Listener {
 #[async_trait]
 impl ChannelCallback for Listener {
     async fn close(&mut self, _: &Channel, close: CloseChannel) -> Result<(), Error> {
-        self.tell(News::Closed(close.reply_text().clone()));
+        self.tell(News::Closed(close.reply_text().clone())).await;
         Ok(())
     }
 
@@ -68,14 +71,14 @@ impl ChannelCallback for Listener {
     }
 
     async fn publish_ack(&mut self, _: &Channel, ack: Ack) {
-        self.tell(News::Confirmed(ack.delivery_tag()));
+        self.tell(News::Confirmed(ack.delivery_tag())).await;
     }
 
     async fn publish_nack(&mut self, _: &Channel, _: Nack) {
-        self.tell(News::Refused);
+        self.tell(News::Refused).await;
     }
 
     async fn publish_return(&mut self, _: &Channel, _: Return, _: BasicProperties, _: Vec<u8>) {
-        self.tell(News::Returned);
+        self.tell(News::Returned).await;
     }
 }

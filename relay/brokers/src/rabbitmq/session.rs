@@ -15,7 +15,7 @@ pub(super) struct Session {
     connection: Connection,
     channel: Channel,
     /// Ends when the connection does.
-    news: mpsc::UnboundedReceiver<News>,
+    news: mpsc::Receiver<News>,
     /// How many messages were sent. Confirmations count them too.
     sent_count: u64,
 }
