@@ -136,24 +136,6 @@ fn tickets_and_codes_are_bounded() {
     assert!(code_png("A").is_ok() && code_png(&"é".repeat(128)).is_ok());
 }
 
-#[test]
-#[ignore = "measures, and checks nothing"]
-fn speed() {
-    let chinese = Sheets { show: "李".into(), ..usual() };
-    let most = Sheets { tickets: vec![ticket(7); 1_000], ..usual() };
-    for (name, sheets, rounds) in [
-        ("first", &usual(), 1),
-        ("usual", &usual(), 20),
-        ("scan", &chinese, 1),
-        ("Chinese", &chinese, 20),
-        ("most", &most, 1),
-    ] {
-        let start = std::time::Instant::now();
-        let len = (0..rounds).map(|_| pdf(sheets).unwrap().len()).max().unwrap();
-        println!("{name}: {:?}, {len} bytes", start.elapsed() / rounds);
-    }
-}
-
 fn usual() -> Sheets {
     Sheets {
         language: "en".into(),

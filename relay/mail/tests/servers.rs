@@ -198,8 +198,14 @@ async fn a_connection_that_was_cut_while_idle_is_no_failure() {
     let server = FakeSmtp::start().await;
     let (smtp, mail) = (smtp(server.port(), PLAIN), mail("ann@mail.example"));
     smtp.send(&mail).await.unwrap();
+    assert!(server.is_connected());
     server.trouble(Some(Trouble::Killed));
-    tokio::time::sleep(Duration::from_millis(20)).await;
+    let cut = async {
+        while server.is_connected() {
+            tokio::task::yield_now().await;
+        }
+    };
+    tokio::time::timeout(Duration::from_secs(10), cut).await.expect("the connection is cut");
     server.trouble(None);
     smtp.send(&mail).await.unwrap();
     assert_eq!(server.mails().len(), 2);

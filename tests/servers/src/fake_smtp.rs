@@ -67,6 +67,12 @@ impl FakeSmtp {
     pub fn trouble(&self, trouble: Option<Trouble>) {
         self.trouble.send_replace(trouble);
     }
+
+    /// Whether any connection is open.
+    pub fn is_connected(&self) -> bool {
+        // Each of them watches the trouble, and so does the task that accepts them.
+        self.trouble.receiver_count() > 1
+    }
 }
 
 impl Drop for FakeSmtp {
