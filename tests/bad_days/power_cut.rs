@@ -80,12 +80,14 @@ fn what_was_acknowledged_outlives_a_power_cut_of_all_nodes() {
     for _ in 0..often(2, 15) {
         crowd.goes_on(60);
         let group = group_of(&showtime);
-        // So that there is a checkpoint to be lost.
-        eventually("something of the group is saved", || {
-            let leader = cluster.leader(group);
-            let status = cluster.status().into_iter().find(|node| node["node"] == leader)?;
-            let saved = status["groups"].as_array()?.iter().find(|one| one["group"] == group)?;
-            (saved["checkpointedIndex"].as_u64() > Some(0)).then_some(())
+        // So that every node has a checkpoint of the sale to lose. Each writes its own when it finds the time.
+        let applied = cluster.applied(group);
+        let has_saved = |node: &&Value| {
+            let mut groups = node["groups"].as_array().into_iter().flatten();
+            groups.any(|one| one["group"] == group && one["checkpointedIndex"].as_u64() >= Some(applied))
+        };
+        eventually("all nodes have saved it", || {
+            (cluster.status().iter().filter(has_saved).count() == 3).then_some(())
         });
         disk.cut();
         for id in 1..=3 {
