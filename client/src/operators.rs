@@ -89,6 +89,11 @@ impl<C: Connector> Client<C> {
         self.tell(Call::get_at_root("/health/ready")).await
     }
 
+    /// Whether a gateway has no fault of its own, whatever the cluster has. This path is not under `/api/v1`.
+    pub async fn health_serving(&self) -> Result<(), Error> {
+        self.tell(Call::get_at_root("/health/serving")).await
+    }
+
     /// The same as [`health_ready`](Self::health_ready), with the nodes that the gateway cannot reach.
     pub async fn health_details(&self) -> Result<Health, Error> {
         self.ask(Call::get_at_root("/health/ready")).await

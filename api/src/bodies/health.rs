@@ -19,4 +19,5 @@ pub struct HealthBody {
 pub enum HealthStatus {
     Live,
     Ready,
+    Serving,
 }

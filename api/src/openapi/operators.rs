@@ -100,8 +100,12 @@ fn cluster() -> Vec<Call> {
 fn health() -> Vec<Call> {
     vec![
         call("isLive", "GET /health/live", "Answers as long as the process runs.").gives::<HealthBody>(200, "It runs"),
-        call("isReady", "GET /health/ready", "Tells whether the gateway can serve.")
+        call("isReady", "GET /health/ready", "Tells whether gateway and directory can serve.")
             .gives::<HealthBody>(200, "It can")
+            .refuses(&[Code::NotReady]),
+        call("isServing", "GET /health/serving", "Tells a proxy whether to send buyers to this gateway.")
+            .about("It fails only where another gateway may do better: this one has no token keys yet, or reaches no node.")
+            .gives::<HealthBody>(200, "It serves")
             .refuses(&[Code::NotReady]),
         call("getMetrics", "GET /metrics", "Gives the metrics in the text format of OpenMetrics, for Prometheus.")
             .gives_as(200, "application/openmetrics-text", Some(file), "The metrics"),

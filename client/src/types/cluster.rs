@@ -181,6 +181,8 @@ pub enum HealthStatus {
     Live,
     /// It can serve requests.
     Ready,
+    /// It has no fault of its own.
+    Serving,
     /// One that this client does not know.
     #[serde(other)]
     Unknown,

@@ -25,11 +25,7 @@ impl Desk {
             Ok::<_, Fault>(self.cluster.ask_directory(&DirectoryQuery::Groups, Consistency::Linearizable).await?)
         };
         match tokio::time::timeout(READY_PATIENCE, look).await {
-            Ok(Ok(_)) => Ok(self
-                .nodes_unreached()
-                .into_iter()
-                .filter_map(|(node, is_unreached)| is_unreached.then_some(node))
-                .collect()),
+            Ok(Ok(_)) => Ok(self.out_of_reach()),
             Ok(Err(fault)) => Err(fault.to_string()),
             Err(_) => Err(self.cluster.isolation().unwrap_or_else(|| {
                 let patience = READY_PATIENCE.as_millis();
@@ -38,6 +34,21 @@ impl Desk {
                 )
             })),
         }
+    }
+
+    /// Whether the token keys are loaded, and some node answers. No group is asked: what one of them lacks, it lacks for
+    /// every gateway, and a proxy that left out all of them would end the sales of the other groups too.
+    pub(crate) async fn own_health(&self) -> Result<Vec<NodeId>, String> {
+        let keys = tokio::time::timeout(READY_PATIENCE, self.tokens.ring()).await;
+        match (self.cluster.isolation(), keys) {
+            (Some(isolation), _) => Err(isolation),
+            (None, Ok(Ok(_))) => Ok(self.out_of_reach()),
+            (None, _) => Err("it has not read the token keys yet".to_owned()),
+        }
+    }
+
+    fn out_of_reach(&self) -> Vec<NodeId> {
+        self.nodes_unreached().into_iter().filter_map(|(node, is_unreached)| is_unreached.then_some(node)).collect()
     }
 
     /// Brings the metrics up to date that are not counted as things happen.

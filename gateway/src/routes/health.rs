@@ -22,6 +22,13 @@ pub(super) async fn ready(State(desk): State<Arc<Desk>>) -> Result<Response, Pro
     json(StatusCode::OK, &HealthBody { status: HealthStatus::Ready, unreached_nodes })
 }
 
+/// `GET /health/serving`: this gateway has no fault of its own.
+pub(super) async fn serving(State(desk): State<Arc<Desk>>) -> Result<Response, Problem> {
+    let unreached_nodes =
+        desk.own_health().await.map_err(|why| Problem::new(Code::NotReady, format!("not serving: {why}")))?;
+    json(StatusCode::OK, &HealthBody { status: HealthStatus::Serving, unreached_nodes })
+}
+
 /// `GET /metrics`, in the text format of Prometheus.
 pub(super) async fn metrics(State(desk): State<Arc<Desk>>) -> Response {
     desk.measure();

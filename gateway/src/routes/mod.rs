@@ -177,6 +177,7 @@ table! {
     GET "/.well-known/openid-configuration" Anybody => auth::openid_configuration;
     GET "/health/live" Anybody => health::live;
     GET "/health/ready" Anybody => health::ready;
+    GET "/health/serving" Anybody => health::serving;
     GET "/metrics" Anybody => health::metrics;
 }
 

@@ -611,7 +611,18 @@ async fn every_refusal_is_a_problem() {
     world.post(&entries).token(&ann).send().await.expect_problem(503, "no_leader");
     world.get("/holds/hold_0008000000001").token(&ann).send().await.expect_problem(503, "unavailable");
     world.get("/health/ready").send().await.expect_problem(503, "not_ready");
+    world.get("/health/serving").send().await.expect(StatusCode::OK);
     world.get("/health/live").send().await.expect(StatusCode::OK);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_gateway_without_token_keys_does_not_serve() {
+    let world = World::new();
+    world.cluster.down.store(true, Ordering::SeqCst);
+    let refused = world.get("/health/serving").send().await.expect_problem(503, "not_ready");
+    assert_eq!(refused["detail"], "not serving: it has not read the token keys yet");
+    world.cluster.down.store(false, Ordering::SeqCst);
+    assert_eq!(world.get("/health/serving").send().await.expect(StatusCode::OK)["status"], "serving");
 }
 
 #[tokio::test(start_paused = true)]

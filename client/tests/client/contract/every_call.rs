@@ -411,6 +411,7 @@ pub(super) async fn make(comparison: &mut Comparison<'_>) {
         renew_short_link(token, order, key);
         health_live();
         health_ready();
+        health_serving();
         health_details();
         token_keys();
         pass_keys();
