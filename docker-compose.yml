@@ -1,19 +1,22 @@
-# Three nodes, two gateways and a relay on one machine, each with a certificate of its own:
+# Three nodes, two gateways behind a proxy, and a relay on one machine:
 #
 #   docker compose up --build --detach
 #   docker compose run --rm ctl ctl status
 #   docker compose run --rm ctl ctl token
 #   docker compose run --rm ctl ctl backup --out /data/monday
-#   deploy/replace          # a new version while it sells
+#   docker compose run --rm add-node-4        # a fourth node, with its share of the groups
+#   docker compose up --detach gateway-3      # a third gateway; the proxy finds it
+#   deploy/replace                            # a new version while it sells
+#   docker compose restart proxy              # after a change of deploy/haproxy.cfg
+#   docker compose --profile more down        # stops all, and keeps the data
 #
-# Buyers are served at http://127.0.0.1:8080 and http://127.0.0.1:8081, without TLS: that ends in front of the gateways.
+# After `down`, start the fourth node and the third gateway with their commands again.
+# Buyers are served at http://127.0.0.1:8080, without TLS: see docs/operations/proxy.md. Port 8081 leads to the same proxy.
 # For trying things out, all certificates are in one volume. On separate machines each process gets only its own key.
 
 name: vestibule
 
-x-program: &program
-  image: vestibule:local
-  build: .
+x-container: &container
   restart: unless-stopped
   read_only: true
   tmpfs: [/tmp]
@@ -24,6 +27,11 @@ x-program: &program
   logging:
     driver: json-file
     options: { max-size: 10m, max-file: "3" }
+
+x-program: &program
+  <<: *container
+  image: vestibule:local
+  build: .
 
 x-node: &node
   <<: *program
@@ -41,10 +49,8 @@ x-node: &node
 
 x-node-environment: &node-environment
   VESTIBULE_LISTEN: 0.0.0.0:7100
-  VESTIBULE_PEERS: 1=node-1:7100,2=node-2:7100,3=node-3:7100
   # Below the volume and not the volume itself, so that `ctl restore` can put a directory in its place.
   VESTIBULE_DATA: /data/node
-  VESTIBULE_GROUPS: "8"
   VESTIBULE_CLUSTER: compose
   VESTIBULE_METRICS: 0.0.0.0:9100
   # Metrics only, and only within the network of the cluster.
@@ -52,16 +58,24 @@ x-node-environment: &node-environment
   VESTIBULE_LOG_FORMAT: json
   VESTIBULE_TLS_CA: /certs/ca.pem
 
+# The nodes that form the cluster. Later ones are added to it.
+x-founder-environment: &founder-environment
+  <<: *node-environment
+  VESTIBULE_PEERS: 1=node-1:7100,2=node-2:7100,3=node-3:7100
+
 x-gateway: &gateway
   <<: *program
   command: [gateway]
   environment:
     VESTIBULE_HTTP: 0.0.0.0:8080
+    VESTIBULE_PUBLIC_URL: http://127.0.0.1:8080
+    # The network `front`.
+    VESTIBULE_TRUSTED_PROXIES: 10.213.80.0/24
     # For trying things out: no money moves. For real money, remove this, mount a file with the accounts, and name it in
     # VESTIBULE_PAYMENTS: see docs/operations/payments.md.
     VESTIBULE_SANDBOX_PAYMENTS: "true"
-    # Everybody on this machine has one address here, that of Docker's bridge, so there is no limit for each address. With
-    # a proxy in front, remove this and name the proxy in VESTIBULE_TRUSTED_PROXIES.
+    # Everybody on this machine has one address here, that of Docker's bridge, so there is no limit for each address.
+    # Remove this when the proxy serves other machines.
     VESTIBULE_ADDRESS_LIMIT: "0"
     VESTIBULE_NODES: node-1:7100,node-2:7100,node-3:7100
     VESTIBULE_LOG_FORMAT: json
@@ -69,7 +83,11 @@ x-gateway: &gateway
     VESTIBULE_TLS_CERT: /certs/gateway.pem
     VESTIBULE_TLS_KEY: /certs/gateway.key
   volumes: ["certs:/certs:ro"]
-  networks: [cluster, public]
+  networks:
+    cluster: {}
+    # The proxy looks this name up, and gets the addresses of all gateways that run.
+    front: { aliases: [gateways] }
+    public: {}
   depends_on:
     certs: { condition: service_completed_successfully }
   healthcheck:
@@ -79,11 +97,25 @@ x-gateway: &gateway
     retries: 6
     start_period: 60s
 
+x-ctl: &ctl
+  <<: *program
+  networks: [cluster]
+  restart: "no"
+  environment:
+    VESTIBULE_NODES: node-1:7100,node-2:7100,node-3:7100
+    VESTIBULE_TLS_CA: /certs/ca.pem
+    VESTIBULE_TLS_CERT: /certs/operator.pem
+    VESTIBULE_TLS_KEY: /certs/operator.key
+    VESTIBULE_URL: http://gateway-1:8080
+  # What it writes, such as backups, outlives the container.
+  volumes: ["certs:/certs:ro", "backups:/data"]
+
 services:
-  # Makes the certificates at the first start, and keeps them at later ones.
+  # Makes the certificates that are missing, and keeps the others.
   certs:
     <<: *program
-    command: [ctl, certs, /certs, --node, "1", --node, "2", --node, "3", --gateway, gateway, --operator, operator]
+    command:
+      [ctl, certs, /certs, --node, "1", --node, "2", --node, "3", --node, "4", --gateway, gateway, --operator, operator]
     restart: "no"
     network_mode: none
     volumes: ["certs:/certs"]
@@ -92,7 +124,8 @@ services:
   certs-renewal:
     <<: *program
     command:
-      [ctl, certs, /certs, --node, "1", --node, "2", --node, "3", --gateway, gateway, --operator, operator, --keep-renewing]
+      [ctl, certs, /certs, --node, "1", --node, "2", --node, "3", --node, "4", --gateway, gateway, --operator, operator,
+       --keep-renewing]
     network_mode: none
     volumes: ["certs:/certs"]
     depends_on:
@@ -102,7 +135,7 @@ services:
     <<: *node
     command: [node]
     environment:
-      <<: *node-environment
+      <<: *founder-environment
       VESTIBULE_NODE_ID: "1"
       VESTIBULE_TLS_CERT: /certs/node-1.pem
       VESTIBULE_TLS_KEY: /certs/node-1.key
@@ -112,7 +145,7 @@ services:
     <<: *node
     command: [node]
     environment:
-      <<: *node-environment
+      <<: *founder-environment
       VESTIBULE_NODE_ID: "2"
       VESTIBULE_TLS_CERT: /certs/node-2.pem
       VESTIBULE_TLS_KEY: /certs/node-2.key
@@ -122,24 +155,65 @@ services:
     <<: *node
     command: [node]
     environment:
-      <<: *node-environment
+      <<: *founder-environment
       VESTIBULE_NODE_ID: "3"
       VESTIBULE_TLS_CERT: /certs/node-3.pem
       VESTIBULE_TLS_KEY: /certs/node-3.key
     volumes: ["data-3:/data", "certs:/certs:ro"]
 
+  # Started by `add-node-4`. It waits until it is added.
+  node-4:
+    <<: *node
+    profiles: [more]
+    command: [node]
+    environment:
+      <<: *node-environment
+      VESTIBULE_NODE_ID: "4"
+      VESTIBULE_ADVERTISE: node-4:7100
+      VESTIBULE_TLS_CERT: /certs/node-4.pem
+      VESTIBULE_TLS_KEY: /certs/node-4.key
+    volumes: ["data-4:/data", "certs:/certs:ro"]
+
+  # Ends when the groups have moved. It may be run again.
+  add-node-4:
+    <<: *ctl
+    profiles: [more]
+    command: [ctl, add-node, "4", "node-4:7100", --rebalance]
+    depends_on:
+      # Not `service_healthy`: a node is ready only after it was added.
+      node-4: { condition: service_started }
+
   gateway-1:
     <<: *gateway
-    ports: ["127.0.0.1:8080:8080"]
 
   gateway-2:
     <<: *gateway
-    ports: ["127.0.0.1:8081:8080"]
+
+  gateway-3:
+    <<: *gateway
+    profiles: [more]
+
+  proxy:
+    <<: *container
+    image: haproxy:3.2
+    ports: ["127.0.0.1:8080:8080", "127.0.0.1:8081:8080"]
+    volumes: ["./deploy/haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro"]
+    networks: [front, public]
+    depends_on:
+      gateway-1: { condition: service_started }
+      gateway-2: { condition: service_started }
+    healthcheck:
+      # The image has no HTTP client. This opens a connection.
+      test: ["CMD", "bash", "-c", ": </dev/tcp/127.0.0.1/8080"]
+      interval: 5s
+      timeout: 3s
+      retries: 6
 
   # Sends webhooks. For mail, brokers and SMS, mount a file and name it in VESTIBULE_RELAY: see docs/operations/relay.md.
   relay:
     <<: *gateway
     command: [relay]
+    networks: [cluster, public]
     environment:
       VESTIBULE_NODES: node-1:7100,node-2:7100,node-3:7100
       VESTIBULE_PUBLIC_URL: http://127.0.0.1:8080
@@ -151,24 +225,20 @@ services:
 
   # Not started with the others: for `docker compose run --rm ctl ctl …`.
   ctl:
-    <<: *program
+    <<: *ctl
     profiles: [tools]
-    networks: [cluster]
-    restart: "no"
     command: [ctl, status]
-    environment:
-      VESTIBULE_NODES: node-1:7100,node-2:7100,node-3:7100
-      VESTIBULE_URL: http://gateway-1:8080
-      VESTIBULE_TLS_CA: /certs/ca.pem
-      VESTIBULE_TLS_CERT: /certs/operator.pem
-      VESTIBULE_TLS_KEY: /certs/operator.key
-    # What it writes, such as backups, outlives the container.
-    volumes: ["certs:/certs:ro", "backups:/data"]
 
 networks:
   # Between nodes and gateways, without a way out.
   cluster:
     internal: true
+  # Between the proxy and the gateways. If your machine uses these addresses, choose others here and in
+  # VESTIBULE_TRUSTED_PROXIES.
+  front:
+    internal: true
+    ipam:
+      config: [{ subnet: 10.213.80.0/24 }]
   public:
 
 volumes:
@@ -177,3 +247,4 @@ volumes:
   data-1:
   data-2:
   data-3:
+  data-4:

@@ -46,8 +46,18 @@ fn words(value: &Value) -> Vec<String> {
     items.iter().map(|item| item.as_str().unwrap_or_else(|| panic!("{item} is no text")).to_owned()).collect()
 }
 
+/// The services that run our program: all but the proxy.
 fn services(compose: &Value) -> Vec<(&String, &Value)> {
-    compose["services"].as_object().expect("services").iter().collect()
+    compose["services"].as_object().expect("services").iter().filter(|(name, _)| *name != "proxy").collect()
+}
+
+/// The networks of a service, which are a list or have options.
+fn networks_of(service: &Value) -> Vec<String> {
+    match &service["networks"] {
+        Value::Null => Vec::new(),
+        Value::Object(networks) => networks.keys().cloned().collect(),
+        list => words(list),
+    }
 }
 
 fn environment(service: &Value) -> Map<String, Value> {
@@ -75,7 +85,7 @@ fn every_option_and_variable_is_one_of_the_program() {
         for (variable, value) in environment(service) {
             // `VESTIBULE_URL` is for `ctl sell`, which users may run in this service.
             let is_known =
-                help.contains(&format!("[env: {variable}=")) || (name == "ctl" && variable == "VESTIBULE_URL");
+                help.contains(&format!("[env: {variable}=")) || (command[0] == "ctl" && variable == "VESTIBULE_URL");
             assert!(is_known, "{name}: {variable} is unknown");
             assert!(value.is_string(), "{name}: {variable} is not text");
         }
@@ -109,7 +119,7 @@ fn the_parts_fit_together() {
     let made = words(&compose["services"]["certs"]["command"]);
     let volumes: BTreeSet<&String> = compose["volumes"].as_object().expect("volumes").keys().collect();
     let networks = compose["networks"].as_object().expect("networks");
-    let (mut ids, mut data, mut ports) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+    let (mut founders, mut data) = (BTreeSet::new(), BTreeSet::new());
     for (name, service) in services(&compose) {
         let variables = environment(service);
         let text = |variable: &str| variables.get(variable).and_then(Value::as_str).unwrap_or_default().to_owned();
@@ -118,8 +128,8 @@ fn the_parts_fit_together() {
             let (volume, _) = mount.split_once(':').expect("volume:path");
             assert!(volumes.contains(&volume.to_owned()), "{name}: there is no volume {volume}");
         }
-        for network in service["networks"].as_array().into_iter().flatten() {
-            assert!(networks.contains_key(network.as_str().expect("text")), "{name}: there is no network {network}");
+        for network in networks_of(service) {
+            assert!(networks.contains_key(&network), "{name}: there is no network {network}");
         }
         if name.starts_with("certs") {
             continue;
@@ -134,11 +144,20 @@ fn the_parts_fit_together() {
             assert_eq!(text("VESTIBULE_NODE_ID"), id);
             let port = text("VESTIBULE_LISTEN").rsplit_once(':').expect("a port").1.to_owned();
             let address = format!("{name}:{port}");
-            assert!(text("VESTIBULE_PEERS").split(',').any(|peer| peer == format!("{id}={address}")), "{name}");
+            if service["profiles"].is_null() {
+                assert!(text("VESTIBULE_PEERS").split(',').any(|peer| peer == format!("{id}={address}")), "{name}");
+                assert!(founders.insert(address));
+            } else {
+                assert_eq!(text("VESTIBULE_PEERS"), "", "{name} would form a cluster");
+                assert_eq!(text("VESTIBULE_ADVERTISE"), address);
+                let adds = &compose["services"][format!("add-{name}")];
+                assert_eq!(words(&adds["command"]), ["ctl", "add-node", id, address.as_str(), "--rebalance"]);
+                assert_eq!(adds["depends_on"][name.as_str()]["condition"], "service_started");
+                assert_eq!(adds["profiles"], service["profiles"]);
+            }
             let own = mounts.iter().find(|mount| mount.ends_with(":/data")).expect("a volume for the data");
             assert!(data.insert(own.clone()), "{name} shares its data");
             assert!(text("VESTIBULE_DATA").starts_with("/data/"));
-            assert!(ids.insert(address));
             let port = text("VESTIBULE_METRICS").rsplit_once(':').expect("a port").1.to_owned();
             assert_eq!(probe.last(), Some(&format!("http://127.0.0.1:{port}/health/ready")));
         } else {
@@ -147,11 +166,8 @@ fn the_parts_fit_together() {
         if name.starts_with("gateway-") {
             let port = text("VESTIBULE_HTTP").rsplit_once(':').expect("a port").1.to_owned();
             assert_eq!(probe.last(), Some(&format!("http://127.0.0.1:{port}/health/ready")));
-            let published = words(&service["ports"]).remove(0);
-            assert!(published.starts_with("127.0.0.1:") && published.ends_with(&format!(":{port}")), "{published}");
-            assert!(ports.insert(published));
         }
-        if name != "ctl" {
+        if service["restart"] != "no" {
             // The path of the binary in the image.
             assert_eq!(probe[..2], ["CMD", "/usr/local/bin/vestibule"], "{name}");
             help(&probe[2..]);
@@ -160,14 +176,38 @@ fn the_parts_fit_together() {
             }
         }
     }
-    assert_eq!((ids.len(), data.len(), ports.len()), (3, 3, 2));
+    assert_eq!((founders.len(), data.len()), (3, 4));
     for (name, service) in services(&compose) {
         let nodes = environment(service).get("VESTIBULE_NODES").and_then(Value::as_str).map(str::to_owned);
         if let Some(nodes) = nodes {
-            assert_eq!(nodes.split(',').map(str::to_owned).collect::<BTreeSet<_>>(), ids, "{name}");
+            assert_eq!(nodes.split(',').map(str::to_owned).collect::<BTreeSet<_>>(), founders, "{name}");
         }
     }
     assert!(include_str!("../../Dockerfile").contains("ENTRYPOINT [\"/usr/local/bin/vestibule\"]"));
+}
+
+#[test]
+fn buyers_reach_all_gateways_through_the_proxy_only() {
+    let compose = compose();
+    let proxy = &compose["services"]["proxy"];
+    assert_eq!(words(&proxy["ports"]), ["127.0.0.1:8080:8080", "127.0.0.1:8081:8080"]);
+    assert_eq!(words(&proxy["volumes"]), ["./deploy/haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro"]);
+    assert_eq!(networks_of(proxy), ["front", "public"]);
+    for hardening in ["read_only", "cap_drop", "security_opt"] {
+        assert_eq!(proxy[hardening], compose["services"]["gateway-1"][hardening]);
+    }
+    assert!(include_str!("../../deploy/haproxy.cfg").contains(" gateways:8080"));
+    let front = &compose["networks"]["front"]["ipam"]["config"][0]["subnet"];
+    for (name, service) in services(&compose) {
+        assert!(service["ports"].is_null(), "{name} can be reached without the proxy");
+        let is_gateway = name.starts_with("gateway-");
+        assert_eq!(networks_of(service).iter().any(|network| network == "front"), is_gateway, "{name}");
+        if is_gateway {
+            assert_eq!(words(&service["networks"]["front"]["aliases"]), ["gateways"]);
+            assert_eq!(&service["environment"]["VESTIBULE_TRUSTED_PROXIES"], front);
+            assert_eq!(service["environment"]["VESTIBULE_PUBLIC_URL"], "http://127.0.0.1:8080");
+        }
+    }
 }
 
 #[test]
@@ -188,26 +228,34 @@ fn every_certificate_that_is_made_is_renewed_when_it_is_due() {
     };
     assert!(command("certs").args(["--days", "100"]).output().expect("the binary runs").status.success());
     let first = read();
-    assert_eq!(first.len(), 5);
+    assert_eq!(first.len(), 6);
     let mut renewal = support::Process::spawn("renewal", command("certs-renewal"));
     support::eventually("all are new", || read().is_disjoint(&first).then_some(()));
     assert!(renewal.is_running());
 }
 
 /// What `deploy/replace` asks of a stand-in for Docker, and whether it succeeds. The cluster stays unwell once the
-/// service `broken` is replaced.
-fn replace(broken: &str) -> (Vec<String>, bool) {
+/// service `broken` is replaced. Besides the services that always run, those in `more` do.
+fn replace(broken: &str, more: &[&str]) -> (Vec<String>, bool) {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let log = directory.path().join("log");
     let compose = compose();
-    let names: Vec<&str> = services(&compose).into_iter().rev().map(|(name, _)| name.as_str()).collect();
+    let all = compose["services"].as_object().expect("services").iter().rev();
+    let names: Vec<&str> =
+        all.filter(|(_, service)| service["profiles"].is_null()).map(|(name, _)| name.as_str()).collect();
+    let running = format!("{}\n{}", more.join("\n"), names.join("\n"));
     let docker = r#"docker() {
-        if [ "$2" = config ]; then echo "$SERVICES"; else echo "$*" >> "$LOG"; fi
+        case "$*" in
+            *" config "*) echo "$SERVICES" ;;
+            *" ps "*) echo "$RUNNING" ;;
+            *) echo "$*" >> "$LOG" ;;
+        esac
         [ "$2" != run ] || ! grep -q "$BROKEN" "$LOG"
     }; . "$0""#;
     let mut shell = Command::new("sh");
     shell.args(["-c", docker, concat!(env!("CARGO_MANIFEST_DIR"), "/deploy/replace")]);
-    let status = shell.env("SERVICES", names.join("\n")).env("LOG", &log).env("BROKEN", broken).status();
+    shell.env("SERVICES", names.join("\n")).env("RUNNING", running);
+    let status = shell.env("LOG", &log).env("BROKEN", broken).status();
     let log = std::fs::read_to_string(log).expect("something was asked");
     let last_words = log.lines().filter_map(|line| line.rsplit(' ').next()).map(str::to_owned).collect();
     (last_words, status.expect("there is a shell").success())
@@ -215,12 +263,19 @@ fn replace(broken: &str) -> (Vec<String>, bool) {
 
 #[test]
 fn containers_are_replaced_one_by_one_and_only_while_all_is_well() {
-    let (asked, is_done) = replace("nothing");
+    let (asked, is_done) = replace("nothing", &[]);
     assert_eq!(
         asked.join(" "),
-        "build --wait node-1 --wait node-2 --wait node-3 --wait gateway-1 gateway-2 relay certs-renewal"
+        "build --wait node-1 --wait node-2 --wait node-3 --wait gateway-1 gateway-2 proxy relay certs-renewal"
     );
     assert!(is_done && help(&["ctl".to_owned(), "status".to_owned()]).contains("--wait"));
-    let (asked, is_done) = replace("node-2");
+    let (asked, is_done) = replace("node-2", &[]);
     assert_eq!((asked.join(" ").as_str(), is_done), ("build --wait node-1 --wait node-2 --wait", false));
+}
+
+#[test]
+fn a_fourth_node_and_a_third_gateway_are_replaced_if_they_run() {
+    let (asked, is_done) = replace("nothing", &["gateway-3", "node-4"]);
+    let asked = asked.join(" ");
+    assert!(is_done && asked.contains("node-3 --wait node-4 --wait gateway-1 gateway-2 gateway-3 proxy"), "{asked}");
 }

@@ -13,6 +13,7 @@ mod metrics;
 mod money;
 mod operator;
 mod private;
+mod proxy;
 mod relay;
 mod released_data;
 mod signs;
