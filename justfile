@@ -114,6 +114,10 @@ bench-night *options:
 bench-growth *options:
     {{cluster_bench}} growth {{options}}
 
+# The processor time of a hold, a join and a status at 3, 6, 12 and 24 nodes.
+bench-scale *options:
+    {{cluster_bench}} scale {{options}}
+
 # The speed of a sale with a relay whose receivers are killed, slow, wrong and full, against one without.
 bench-relay *options:
     {{cluster_bench}} relay {{options}}

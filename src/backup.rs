@@ -104,15 +104,18 @@ pub(crate) async fn restore(args: RestoreArgs) -> anyhow::Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-async fn write(cluster: &GrpcCluster, draft: &Path) -> anyhow::Result<()> {
-    let name = cluster.cluster_name(&[]).await.map_err(|status| anyhow!("{}", status.message()))?;
+async fn group_count(cluster: &dyn Cluster) -> anyhow::Result<u32> {
     let query = DirectoryQuery::Groups;
-    let asked: &dyn Cluster = cluster;
-    let answer = asked.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, PATIENCE).await?;
+    let answer = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, PATIENCE).await?;
     let DirectoryAnswer::Groups(groups) = answer.0 else {
         bail!("asked for groups, the directory answered {answer:?}")
     };
-    let head = BackupHead { cluster: name, begun_at: SystemClock.now(), groups: u32::try_from(groups.len())? };
+    Ok(u32::try_from(groups.len())?)
+}
+
+async fn write(cluster: &GrpcCluster, draft: &Path) -> anyhow::Result<()> {
+    let name = cluster.cluster_name(&[]).await.map_err(|status| anyhow!("{}", status.message()))?;
+    let head = BackupHead { cluster: name, begun_at: SystemClock.now(), groups: group_count(cluster).await? };
 
     let mut writer = BackupWriter::new(create(draft)?, &head)?;
     for group in (0..=head.groups).map(GroupId) {
@@ -134,6 +137,10 @@ async fn write(cluster: &GrpcCluster, draft: &Path) -> anyhow::Result<()> {
                 file.set_len(len)?;
                 file.seek(SeekFrom::Start(len)).map(drop)
             })?;
+        }
+        // The directory in the file must name no group that the file lacks.
+        if group == GroupId::DIRECTORY && group_count(cluster).await? != head.groups {
+            bail!("the cluster has got more groups while the backup began: take it again");
         }
     }
     writer.finish()?.sync_all()?;

@@ -162,9 +162,20 @@ pub(crate) struct NodeArgs {
     /// Address at which others reach this node, if it is neither in `--peers` nor the one on which it listens.
     #[arg(long, env = "VESTIBULE_ADVERTISE", value_parser = address)]
     pub(crate) advertise: Option<String>,
-    /// Number of shard groups; fixed when the cluster first starts.
-    #[arg(long, env = "VESTIBULE_GROUPS", default_value_t = 8, value_parser = clap::value_parser!(u32).range(1..=1024))]
+    /// Number of shard groups of a new cluster. A running one gets more with `ctl groups`.
+    #[arg(long, env = "VESTIBULE_GROUPS", default_value_t = 64, value_parser = clap::value_parser!(u32).range(1..=1024))]
     pub(crate) groups: u32,
+    /// Name of what fails together with this node: a rack, a room, a region. With nodes in three zones, the loss of one
+    /// zone costs no group its majority.
+    #[arg(long, env = "VESTIBULE_ZONE")]
+    pub(crate) zone: Option<String>,
+    /// Minutes before and after the announced opening of a sale in which no leader and no group moves, unless a node is
+    /// lost. Use the same on all nodes.
+    #[arg(long, env = "VESTIBULE_CALM_MINUTES", default_value_t = 5, value_parser = clap::value_parser!(u64).range(0..=1440))]
+    pub(crate) calm_minutes: u64,
+    /// Hours after which shows and orders that have not changed are compressed in memory.
+    #[arg(long, env = "VESTIBULE_PACK_AFTER_HOURS", default_value_t = 168, value_parser = clap::value_parser!(u64).range(0..=87_600))]
+    pub(crate) pack_after_hours: u64,
     /// Name of the cluster: nodes and data of a cluster with another name are refused.
     #[arg(long, env = "VESTIBULE_CLUSTER", default_value = "vestibule")]
     pub(crate) cluster: String,
@@ -427,7 +438,17 @@ pub(crate) enum CtlCommand {
         #[arg(long)]
         json: bool,
     },
-    /// Spreads the groups evenly over the active nodes.
+    /// Shows how many shard groups there are and which are kept for hot sales, or adds groups.
+    Groups {
+        #[command(flatten)]
+        nodes: Nodes,
+        /// How many there are to be in all. Groups cannot be taken away.
+        #[arg(value_parser = clap::value_parser!(u32).range(1..=1024))]
+        count: Option<u32>,
+        #[command(flatten)]
+        until: Until,
+    },
+    /// Spreads the groups evenly over the active nodes and their zones.
     Rebalance {
         #[command(flatten)]
         nodes: Nodes,

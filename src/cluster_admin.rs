@@ -1,4 +1,4 @@
-//! `vestibule ctl status | add-node | drain | remove-node | transfer | rebalance`: the commands of operators.
+//! `vestibule ctl status | add-node | drain | remove-node | transfer | groups | rebalance`: the commands of operators.
 
 use crate::cli::{Nodes, Until};
 use crate::security;
@@ -9,8 +9,8 @@ use std::process::ExitCode;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use vestibule_cluster::admin::{Admin, Led, Overview, Rebalanced, Trouble, is_short_of_memory, version, voters};
-use vestibule_engine::{GroupId, NodeRecord, NodeState, PlacementRecord};
-use vestibule_proto::v1::{GroupStatus, StatusResponse};
+use vestibule_engine::{GroupId, KeptGroup, NodeRecord, NodeState, PlacementRecord, Timestamp};
+use vestibule_proto::v1::{GroupStatus, Move, StatusResponse};
 use vestibule_raft::seams::SystemIds;
 
 /// How often the cluster is read while a command waits.
@@ -70,6 +70,7 @@ fn describe_group(status: &GroupStatus, leader: u64) -> Value {
         "purgedIndex": status.purged_index, "checkpointedIndex": status.checkpointed_index,
         "lastSequence": status.last_sequence, "voters": status.voters, "learners": status.learners,
         "followers": followers, "level": status.level.max(1), "history": history(status),
+        "costMicros": status.cost_micros,
     })
 }
 
@@ -89,11 +90,12 @@ fn describe(overview: &Overview, faults: &[Trouble]) -> Value {
             "certificateSecondsLeft": status.certificate_seconds_left,
             "authoritySecondsLeft": status.authority_seconds_left,
             "memoryUsedBytes": status.memory_used_bytes, "memoryLimitBytes": status.memory_limit_bytes,
-            "groups": status.groups.iter().map(group).collect::<Vec<_>>(),
+            "zone": zone(status), "groups": status.groups.iter().map(group).collect::<Vec<_>>(),
         }),
     };
     let node = |record: &NodeRecord| json!({ "node": record.node.0, "address": record.address, "state": record.state.as_str() });
     let placement = |record: &PlacementRecord| json!({ "group": record.group.0, "voters": voters(record) });
+    let moved = |it: &Move| json!({ "at": it.at, "group": it.group, "what": it.what, "why": it.why });
     json!({
         "nodes": overview.nodes.values().map(node).collect::<Vec<_>>(),
         "placements": overview.placements.values().map(placement).collect::<Vec<_>>(),
@@ -104,7 +106,23 @@ fn describe(overview: &Overview, faults: &[Trouble]) -> Value {
         "filling": overview.filling().iter().map(ToString::to_string).collect::<Vec<_>>(),
         "outdated": overview.outdated(),
         "detours": overview.detours(),
+        "advice": overview.advice().iter().map(ToString::to_string).collect::<Vec<_>>(),
+        "moves": overview.moves().into_iter().map(moved).collect::<Vec<_>>(),
     })
+}
+
+fn zone(status: &StatusResponse) -> Option<&str> {
+    Some(status.zone.as_str()).filter(|zone| !zone.is_empty())
+}
+
+/// Microseconds of processor time a second, as a share of one core.
+fn share_of_core(micros: u64) -> String {
+    format!("{:.1} %", micros as f64 / 10_000.0)
+}
+
+fn utc(at: Timestamp) -> String {
+    let at = i64::try_from(at.0 / 1_000).ok().and_then(|seconds| jiff::Timestamp::from_second(seconds).ok());
+    at.map_or_else(|| "?".to_owned(), |at| at.to_string())
 }
 
 /// The share of its memory that a node uses, as far as it tells.
@@ -118,9 +136,20 @@ fn memory(status: &StatusResponse) -> String {
 }
 
 fn print_table(overview: &Overview, faults: &[Trouble]) {
+    // The column is there only if a node names a zone.
+    let zones_len = overview.answers().filter_map(zone).map(|zone| zone.len().max("zone".len())).max();
+    let in_column = |zone: &str| zones_len.map_or_else(String::new, |len| format!("{zone:<len$}  "));
     println!(
-        "{:>5}  {:<24} {:<9} {:>6} {:>6} {:>10}  {:<5} {:>6}  version",
-        "node", "address", "state", "groups", "leads", "clock", "disk", "memory"
+        "{:>5}  {:<24} {:<9} {:>6} {:>6} {:>10}  {:<5} {:>6}  {}version",
+        "node",
+        "address",
+        "state",
+        "groups",
+        "leads",
+        "clock",
+        "disk",
+        "memory",
+        in_column("zone")
     );
     for (address, report) in &overview.reports {
         let record = overview.nodes.values().find(|record| record.address == *address);
@@ -137,17 +166,17 @@ fn print_table(overview: &Overview, faults: &[Trouble]) {
                 let clock = format!("{:+} ms{}", status.clock_ahead_ms, if status.clock_is_wild { "!" } else { "" });
                 let (node, hosts) = (status.node, status.groups.len());
                 let disk = if status.disk_full { "full!" } else { "ok" };
-                let (memory, version) = (memory(status), version(status));
+                let (memory, zone, version) = (memory(status), in_column(&status.zone), version(status));
                 println!(
-                    "{node:>5}  {address:<24} {state:<9} {hosts:>6} {leads:>6} {clock:>10}  {disk:<5} {memory:>6}  {version}"
+                    "{node:>5}  {address:<24} {state:<9} {hosts:>6} {leads:>6} {clock:>10}  {disk:<5} {memory:>6}  {zone}{version}"
                 );
             }
         }
     }
     println!();
     println!(
-        "{:>6} {:>7} {:>6} {:>10} {:>10} {:>10} {:>8} {:>6}  {:<12} learners",
-        "group", "leader", "term", "log", "applied", "saved", "lag", "level", "voters"
+        "{:>6} {:>7} {:>6} {:>10} {:>10} {:>10} {:>8} {:>6} {:>8}  {:<12} learners",
+        "group", "leader", "term", "log", "applied", "saved", "lag", "level", "cost", "voters"
     );
     let list = |nodes: &[u64]| nodes.iter().map(u64::to_string).collect::<Vec<_>>().join(",");
     for (group, led) in overview.led() {
@@ -157,7 +186,7 @@ fn print_table(overview: &Overview, faults: &[Trouble]) {
         };
         let Led { leader, status } = led;
         println!(
-            "{:>6} {:>7} {:>6} {:>10} {:>10} {:>10} {:>8} {:>6}  {:<12} {}",
+            "{:>6} {:>7} {:>6} {:>10} {:>10} {:>10} {:>8} {:>6} {:>8}  {:<12} {}",
             group.to_string(),
             leader.node,
             status.term,
@@ -166,11 +195,13 @@ fn print_table(overview: &Overview, faults: &[Trouble]) {
             status.checkpointed_index,
             led.lag(),
             status.level.max(1),
+            share_of_core(status.cost_micros),
             list(&status.voters),
             list(&status.learners),
         );
     }
     print_certificates(overview);
+    print_moves(overview);
     let troubles = troubles(overview, faults);
     if !troubles.is_empty() {
         println!();
@@ -183,6 +214,19 @@ fn print_table(overview: &Overview, faults: &[Trouble]) {
     }
     for reason in overview.detours().into_iter().chain(overview.outdated()) {
         println!("- {reason}");
+    }
+    for advice in overview.advice() {
+        println!("- {advice}");
+    }
+}
+
+fn print_moves(overview: &Overview) {
+    let moves = overview.moves();
+    if !moves.is_empty() {
+        println!("\nlast moves, the newest first");
+    }
+    for moved in moves.iter().take(LISTED_MAX) {
+        println!("{}  {}: {}", utc(Timestamp(moved.at)), moved.what, moved.why);
     }
 }
 
@@ -338,6 +382,39 @@ pub(crate) async fn transfer(nodes: Nodes, group: u32, to: u64, json: bool) -> a
         println!("{}", json!({ "group": group, "leader": to }));
     } else {
         println!("Node {to} leads g{group}.");
+    }
+    Ok(ExitCode::SUCCESS)
+}
+
+pub(crate) async fn groups(nodes: Nodes, count: Option<u32>, until: Until) -> anyhow::Result<ExitCode> {
+    let admin = admin(&nodes)?;
+    if let Some(count) = count {
+        admin.grow(count).await?;
+    }
+    let deadline = Instant::now() + Duration::from_secs(until.timeout_seconds);
+    let mut plan = admin.group_plan().await?;
+    while let Some(count) = count.filter(|&count| !until.no_wait && plan.count < count) {
+        if Instant::now() >= deadline {
+            let (seconds, formed) = (until.timeout_seconds, plan.count);
+            bail!(
+                "after {seconds} s, {formed} of {count} groups are formed. The cluster goes on: `ctl status` says what it waits for"
+            );
+        }
+        tokio::time::sleep(LOOK_INTERVAL).await;
+        plan = admin.group_plan().await.unwrap_or(plan);
+    }
+    if until.json {
+        let kept = |(group, it): (&GroupId, &KeptGroup)| json!({ "group": group.0, "showtimeId": it.showtime.to_string(), "until": it.until.0 });
+        let kept: Vec<Value> = plan.kept.iter().map(kept).collect();
+        println!("{}", json!({ "count": plan.count, "planned": plan.planned, "kept": kept }));
+        return Ok(ExitCode::SUCCESS);
+    }
+    match plan.planned - plan.count {
+        0 => println!("Groups: {}.", plan.count),
+        more => println!("Groups: {}, and {more} more that get shows once they are formed.", plan.count),
+    }
+    for (group, kept) in &plan.kept {
+        println!("{group} is kept for {} until {}.", kept.showtime, utc(kept.until));
     }
     Ok(ExitCode::SUCCESS)
 }

@@ -35,6 +35,7 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         CtlCommand::Drain { nodes, id, force, until, .. } => cluster_admin::drain(nodes, id, force, until).await,
         CtlCommand::RemoveNode { nodes, id, force, until } => cluster_admin::remove_node(nodes, id, force, until).await,
         CtlCommand::Transfer { nodes, group, to, json } => cluster_admin::transfer(nodes, group, to, json).await,
+        CtlCommand::Groups { nodes, count, until } => cluster_admin::groups(nodes, count, until).await,
         CtlCommand::Rebalance { nodes, until } => cluster_admin::rebalance(nodes, until).await,
         CtlCommand::Token { nodes, organisation, admin } => {
             let token = by_gateway(&nodes, async |gateway| match admin {

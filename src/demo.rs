@@ -25,6 +25,8 @@ use vestibule_raft::seams::ProcessMemory;
 use vestibule_raft::seams::{Clock, SystemClock};
 
 const CLUSTER: &str = "demo";
+/// How long nothing moves before and after an opening. The demo opens its sales within seconds.
+const CALM: Duration = Duration::from_secs(10);
 const ORGANISATION: &str = "Demo House";
 /// Nodes get the first free ports from here on.
 const FIRST_PORT: u16 = 7101;
@@ -68,8 +70,8 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     for (id, listener) in listeners {
         let directory = node_directory(root, id);
         let config = NodeConfig::new(id, CLUSTER, peers.clone(), remembered.groups);
-        let (memory, clock) = (ProcessMemory::new(None), Arc::new(LaptopClock));
-        let started = node::start(config, memory, clock, &directory, listener, &Security::Loopback).await;
+        let (options, clock) = (node::options(ProcessMemory::new(None), CALM), Arc::new(LaptopClock));
+        let started = node::start(config, options, clock, &directory, listener, &Security::Loopback).await;
         nodes.push(started.with_context(|| format!("node {id} cannot start"))?);
     }
     let nodes_at = Nodes { nodes: peers.values().cloned().collect(), security: SecurityArgs::default() };

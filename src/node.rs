@@ -13,7 +13,7 @@ use tokio::net::TcpListener;
 use tonic::transport::server::TcpIncoming;
 use vestibule_raft::data::{Aside, DataDir};
 use vestibule_raft::node::metrics::NodeMetrics;
-use vestibule_raft::node::{Node, NodeConfig, NodeSeams, StartError, Version};
+use vestibule_raft::node::{Node, NodeConfig, NodeOptions, NodeSeams, StartError};
 use vestibule_raft::seams::{CheckpointStore, Clock, ProcessMemory, SystemClock, SystemIds, ThreadSpawner};
 use vestibule_raft::types::NodeId;
 
@@ -31,7 +31,7 @@ pub(crate) struct Running {
 /// Starts a node on `listener` over the data in `directory`.
 pub(crate) async fn start(
     config: NodeConfig,
-    memory: ProcessMemory,
+    options: NodeOptions,
     clock: Arc<dyn Clock>,
     directory: &Path,
     listener: TcpListener,
@@ -41,6 +41,7 @@ pub(crate) async fn start(
     let id = config.id;
     // Checked before the directory is marked as this node's.
     config.check()?;
+    options.check()?;
     security.check_reach(config.peers.values().chain(&config.join).chain([&config.address]))?;
     let data = DataDir::open(directory, &config.cluster, id, &SystemIds)?;
     let store = match data.checkpoint_store() {
@@ -65,10 +66,8 @@ pub(crate) async fn start(
     let incoming = |listener: &std::net::TcpListener| -> anyhow::Result<TcpIncoming> {
         Ok(TcpIncoming::from(TcpListener::from_std(listener.try_clone()?)?).with_nodelay(Some(true)))
     };
-    let memory = Arc::new(memory);
-    let begin = |seams: NodeSeams, incoming: TcpIncoming| {
-        Node::start_measured(memory.clone(), Version::default(), config.clone(), seams, incoming)
-    };
+    let begin =
+        |seams: NodeSeams, incoming: TcpIncoming| Node::start_with(options.clone(), config.clone(), seams, incoming);
     let node = match begin(seams.clone(), incoming(&listener)?).await {
         Err(StartError::Checkpoint(error)) => {
             drop(seams.store);
@@ -157,6 +156,14 @@ fn config(args: &NodeArgs) -> NodeConfig {
     config
 }
 
+/// The options of a node that measures its memory with `memory`.
+pub(crate) fn options(memory: ProcessMemory, calm: Duration) -> NodeOptions {
+    let mut options = NodeOptions::default();
+    options.meter = Arc::new(memory);
+    options.calm = calm;
+    options
+}
+
 /// The memory of this process, and the lower of the limits that the operator and the system set.
 fn memory(args: &NodeArgs) -> ProcessMemory {
     let memory = ProcessMemory::new(args.memory_mib.map(|mib| mib << 20));
@@ -193,7 +200,10 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
         // From now on, its readiness can be requested.
         tokio::spawn(metrics::serve(listener, figures.clone()));
     }
-    let running = start(config(&args), memory(&args), Arc::new(SystemClock), &args.data, listener, &security).await?;
+    let mut options = options(memory(&args), Duration::from_secs(60 * args.calm_minutes));
+    options.zone.clone_from(&args.zone);
+    options.pack_after = Duration::from_secs(args.pack_after_hours * 60 * 60);
+    let running = start(config(&args), options, Arc::new(SystemClock), &args.data, listener, &security).await?;
     let asked_to_stop = asked_to_stop()?;
     figures.get_or_init(|| running.node.metrics());
     security.mind_certificates();

@@ -106,6 +106,7 @@ codes! {
     409 AlreadyOnSale "already_on_sale" "The showtime is on sale. Only its sale can be changed.";
     409 OpeningPassed "opening_passed" "The planned opening has passed. Plan another, or say `openNow`.";
     409 Replaced "replaced" "Another showtime has taken the place of this one. `showtimeId` names it.";
+    409 CannotMove "cannot_move" "The showtime shares its group and has to stay there. `detail` says why.";
     409 NotDone "not_done" "The cluster could not do it. `detail` says why.";
     410 HoldGone "hold_gone" "The hold has ended. Its seats are free again.";
     410 TicketOver "ticket_over" "The ticket was given up, missed or used up.";

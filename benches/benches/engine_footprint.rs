@@ -1,6 +1,6 @@
 //! Figures that a mean does not tell: commands a second by processor time, the 99th percentile of finding the best four
 //! seats, and what 10,000,000 waiting buyers cost: memory a place, opening their draw, calling 100,000 of them at once.
-//! And the memory that a house takes: a seat of a venue and of a show, and an order. Prints one line each; Linux only,
+//! And the memory that a house takes: a seat of a venue and of a show, an order, and with `old-shows` a show that is over. Prints one line each; Linux only,
 //! for the resident set and the processor time.
 
 use std::sync::Arc;
@@ -326,7 +326,105 @@ fn house() {
     }
 }
 
+/// A day in milliseconds.
+const DAY: u64 = 86_400_000;
+
+/// Sells out a theatre of 1,204 seats on this day: 1,500 people join, and the first 602 buy two seats each.
+fn sell_out(shard: &mut Shard, map: &Arc<SeatMap>, show: u64, day: u64) {
+    const ORDERS: u64 = 602;
+    let (showtime, opens) = (ShowtimeId::new(GROUP, show), day * DAY);
+    let mix = |number: u64| u128::from(show << 32 | number).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835);
+    let mut sent = 0;
+    let mut send = |shard: &mut Shard, command| {
+        sent += 1;
+        let at = shard.now().max(Timestamp(opens)) + Millis(2);
+        let reply = shard.apply(at, &[Envelope { request: Some(RequestId(mix(sent))), command }]).remove(0);
+        reply.result.expect("the benchmark sends valid commands")
+    };
+    let admission = Admission { rate_per_minute: 60_000_000, active_max: 2_000, ..Admission::default() };
+    let sale = Sale { method: Method::Fifo, opens_at: Some(Timestamp(opens)), admission, ..Sale::default() };
+    let amount = |amount| Money { amount, currency: Currency(*b"EUR") };
+    let (organisation, seat_map, prices) = (OrganisationId(1), Arc::clone(map), vec![amount(5_000)]);
+    send(
+        shard,
+        ShardCommand::CreateShowtime(CreateShowtime {
+            showtime,
+            organisation,
+            seat_map,
+            prices,
+            sale,
+            draw_secret: [7; 32],
+        }),
+    );
+    for number in 1..=1_500 {
+        send(shard, ShardCommand::JoinQueue(JoinQueue { showtime, user: UserId(mix(number)) }));
+    }
+    // Places are drawn after the first minute, and everybody is called.
+    let called = shard.now() + Millis(70_000);
+    pass(shard, called);
+    for number in 1..=ORDERS {
+        let (user, ticket) = (UserId(mix(number)), TicketNumber(number));
+        send(shard, ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket }));
+        let choice = SeatChoice::Named([2, 1].map(|back| SeatId((2 * number - back) as u32)).into());
+        let hold = HoldSeats { showtime, user, ticket: Some(ticket), channel: None, choice };
+        let Outcome::Held { hold } = send(shard, ShardCommand::HoldSeats(hold)) else { unreachable!("it was granted") };
+        let email = format!("{:012x}@example.org", mix(number) as u64 >> 16);
+        send(shard, ShardCommand::PlaceOrder(PlaceOrder { hold: hold.hold, user, email }));
+        let (order, payment) = (OrderId::new(GROUP, (show - 1) * ORDERS + number), PaymentId(mix(number) as u64));
+        let paid = RecordPayment { order, payment, outcome: PaymentOutcome::Succeeded, amount: amount(10_000) };
+        send(shard, ShardCommand::RecordPayment(paid));
+    }
+    send(shard, ShardCommand::CloseQueue(CloseQueue { showtime }));
+}
+
+/// Lets time pass as a leader does: with an entry whenever something is due.
+fn pass(shard: &mut Shard, until: Timestamp) {
+    while let Some(due) = shard.next_due().filter(|due| *due <= until) {
+        ask(shard, due.0, vec![ShardCommand::Tick]);
+    }
+    ask(shard, until.0, vec![ShardCommand::Tick]);
+}
+
+/// The memory that each further show adds for good. The smallest figure comes first, and no shard is dropped, since memory
+/// that is free again would hide the growth.
+fn old_shows() {
+    const SHOWS: u64 = 200;
+    const FIRST: u64 = 20;
+    let (map, mut shards) = (layout(43, 28), Vec::new());
+    for (when, is_over, is_packed) in [
+        ("packed", true, true),
+        ("once replies and events have expired", true, false),
+        ("on the day of its sale", false, false),
+    ] {
+        let (mut shard, mut before) = (Shard::new(GROUP), 0);
+        ask(&mut shard, 0, vec![ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })]);
+        for show in 1..=FIRST + SHOWS {
+            sell_out(&mut shard, &map, show, if is_over { 10 * show } else { 0 });
+            if is_over {
+                let later = Timestamp((10 * show + 9) * DAY);
+                pass(&mut shard, later);
+                while shard.has_expired(later) {
+                    ask(&mut shard, later.0, vec![ShardCommand::Tick]);
+                }
+            }
+            shard.drain_dirty();
+            while is_packed && shard.tidy(shard.now()) {}
+            before = if show == FIRST { resident() } else { before };
+        }
+        println!("memory: {:.0} KB a sold-out theatre, {when}", (resident() - before) as f64 / 1e3 / SHOWS as f64);
+        if is_packed {
+            let started = Instant::now();
+            (1..=SHOWS).for_each(|show| drop(shard.query(&ShardQuery::Report(ShowtimeId::new(GROUP, show)))));
+            println!("the report of a packed one: {:?}", started.elapsed() / SHOWS as u32);
+        }
+        shards.push(shard);
+    }
+}
+
 fn main() {
+    if std::env::args().any(|arg| arg == "old-shows") {
+        return old_shows();
+    }
     house();
     commands();
     best();

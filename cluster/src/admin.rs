@@ -2,11 +2,13 @@
 //!
 //! Most commands only change what the directory asks for; its controller then makes the nodes follow. A transfer of
 //! leadership is the exception: it is sent to the leader and done at once. `condition` compares the nodes' reports with
-//! the directory, `nodes` sends the calls to single nodes.
+//! the directory, `advice` says what could be better, `nodes` sends the calls to single nodes.
 
+mod advice;
 mod condition;
 mod nodes;
 
+pub use advice::Advice;
 pub use condition::{Led, Trouble, is_short_of_memory, version, voters};
 pub use nodes::Nodes;
 
@@ -14,7 +16,7 @@ use crate::cluster::{Cluster, Consistency, ProposeError, QueryError};
 use crate::grpc::Isolation;
 use crate::ids::NodeId;
 use crate::placement::REPLICAS;
-use crate::placement::{self, Voters};
+use crate::placement::{Voters, Zones};
 use crate::seams::IdSource;
 use futures::future::{join, join_all};
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,8 +24,9 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
 use vestibule_engine::{
-    Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, GroupId, Level, NodeNumber, NodeRecord,
-    NodeState, Outcome, PlacementRecord, Refusal, RegisterNode, RequestId, RetireNode, SetNodeState, SetPlacement,
+    Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Envelope, GroupId, GroupPlan, Level, NodeNumber,
+    NodeRecord, NodeState, Outcome, PlacementRecord, PlanGroups, Refusal, RegisterNode, RequestId, RetireNode,
+    SetNodeState, SetPlacement,
 };
 use vestibule_proto::v1;
 
@@ -335,7 +338,12 @@ impl Admin {
         let mut changed = Vec::new();
         let open = reports.iter().filter(|report| !report.disk_full).map(|report| report.node);
         let open: BTreeSet<NodeId> = open.filter(|node| active.contains(node)).collect();
-        for (group, voters) in placement::balance(&wanted, &active, &open) {
+        let DirectoryAnswer::Groups(formed) = self.ask(DirectoryQuery::Groups, PATIENCE).await? else {
+            return Err(AdminError::Failed("the directory does not say which groups there are".to_owned()));
+        };
+        // A group is formed on the nodes that it was placed on first.
+        let wanted = wanted.into_iter().filter(|(group, _)| group.0 as usize <= formed.len()).collect();
+        for (group, voters) in Zones::of(&reports).balance(&wanted, &active, &open) {
             if !voters.is_subset(&active) {
                 return Err(AdminError::Failed(format!("too few active nodes to place {group} on")));
             }
@@ -348,6 +356,24 @@ impl Admin {
             }
         }
         Ok(Rebalanced { changed, left_out: active.difference(&open).copied().collect() })
+    }
+
+    /// How many groups there are and are to be, and which are kept for hot sales.
+    pub async fn group_plan(&self) -> Result<GroupPlan, AdminError> {
+        match self.ask(DirectoryQuery::GroupPlan, PATIENCE).await {
+            Ok(DirectoryAnswer::GroupPlan(plan)) => Ok(plan),
+            Ok(other) => Err(unexpected(&other)),
+            Err(AdminError::NotRead(QueryError::Malformed(_))) => Err(not_upgraded()),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Asks for this many shard groups in all. The new ones get showtimes once the controller has formed them.
+    pub async fn grow(&self, count: u32) -> Result<(), AdminError> {
+        match self.tell(DirectoryCommand::PlanGroups(PlanGroups { count })).await {
+            Err(AdminError::NotProposed(ProposeError::Malformed(_))) => Err(not_upgraded()),
+            told => told.map(drop),
+        }
     }
 
     /// Transfers the leadership of a group to a node. Returns once that node leads.
@@ -363,6 +389,12 @@ impl Admin {
         };
         self.cluster.hand_over(address, group, to, PATIENCE).await.map_err(AdminError::Failed)
     }
+}
+
+fn not_upgraded() -> AdminError {
+    let why = "the cluster does not follow level 3 yet: upgrade all nodes and gateways first. `vestibule ctl status` names \
+               those that it waits for";
+    AdminError::Failed(why.to_owned())
 }
 
 fn unexpected(answer: &DirectoryAnswer) -> AdminError {

@@ -3,6 +3,7 @@
 use crate::ids::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::GroupId;
+use vestibule_proto::v1::StatusResponse;
 
 /// The number of voters in a group, where there are enough nodes.
 pub const REPLICAS: usize = 3;
@@ -33,67 +34,166 @@ fn loads(wanted: &Voters, active: &BTreeSet<NodeId>) -> BTreeMap<NodeId, usize> 
     loads
 }
 
-/// The open node that is not among `voters` and has the fewest replicas. Of several, the one with the lowest number.
-fn idlest(loads: &BTreeMap<NodeId, usize>, open: &BTreeSet<NodeId>, voters: &BTreeSet<NodeId>) -> Option<NodeId> {
-    loads
-        .iter()
-        .filter(|(node, _)| open.contains(node) && !voters.contains(node))
-        .min_by_key(|(node, load)| (**load, **node))
-        .map(|(node, _)| *node)
+/// The same as [`Zones::repair`] for nodes without zones.
+pub fn repair(wanted: &Voters, active: &BTreeSet<NodeId>, open: &BTreeSet<NodeId>) -> Voters {
+    Zones::default().repair(wanted, active, open)
 }
 
-/// Replaces voters that are not active, and adds voters where there are too few. Only `open` nodes get new replicas.
-/// Returns the groups that change. A voter that no node can replace stays.
-pub fn repair(wanted: &Voters, active: &BTreeSet<NodeId>, open: &BTreeSet<NodeId>) -> Voters {
-    let mut next = wanted.clone();
-    for group in wanted.keys() {
-        let mut voters = next[group].clone();
-        let leaving: Vec<NodeId> = voters.difference(active).copied().collect();
-        for node in leaving {
-            if let Some(substitute) = idlest(&loads(&next, active), open, &voters) {
-                voters.remove(&node);
-                voters.insert(substitute);
-                next.insert(*group, voters.clone());
-            } else if voters.intersection(active).count() >= replicas(active.len()) {
-                voters.remove(&node);
+/// The same as [`Zones::balance`] for nodes without zones.
+pub fn balance(wanted: &Voters, active: &BTreeSet<NodeId>, open: &BTreeSet<NodeId>) -> Voters {
+    Zones::default().balance(wanted, active, open)
+}
+
+/// Which nodes fail together. A group is kept in as many zones as possible. A node that names no zone, or gives no
+/// answer, counts as one of its own.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Zones(BTreeMap<NodeId, String>);
+
+impl Zones {
+    /// The zones that nodes report.
+    pub fn of<'a>(reports: impl IntoIterator<Item = &'a StatusResponse>) -> Self {
+        let named = reports.into_iter().filter(|report| !report.zone.is_empty());
+        Self(named.map(|report| (report.node, report.zone.clone())).collect())
+    }
+
+    /// Whether no node names a zone.
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// The zone of a node, if it names one.
+    pub fn name(&self, node: NodeId) -> Option<&str> {
+        self.0.get(&node).map(String::as_str)
+    }
+
+    /// The other nodes among `nodes` that are in the zone of this one.
+    fn beside(&self, node: NodeId, nodes: &BTreeSet<NodeId>) -> usize {
+        let is_beside =
+            |other: &&NodeId| **other != node && self.name(node).is_some_and(|it| self.name(**other) == Some(it));
+        nodes.iter().filter(is_beside).count()
+    }
+
+    /// In how many zones these nodes are.
+    pub fn count(&self, nodes: &BTreeSet<NodeId>) -> usize {
+        nodes.iter().map(|node| self.name(*node).ok_or(*node)).collect::<BTreeSet<_>>().len()
+    }
+
+    /// The zone without which these voters have no majority, although they would have one without any single node.
+    pub fn decisive(&self, voters: &BTreeSet<NodeId>) -> Option<&str> {
+        let is_decisive = |node: &&NodeId| {
+            let lost = 1 + self.beside(**node, voters);
+            lost > 1 && 2 * lost >= voters.len()
+        };
+        voters.iter().find(is_decisive).and_then(|node| self.name(*node))
+    }
+
+    /// The open node to add to `voters`: of those whose zone has the fewest of them, the one with the fewest replicas. Of
+    /// several, the one with the lowest number.
+    fn idlest(
+        &self,
+        loads: &BTreeMap<NodeId, usize>,
+        open: &BTreeSet<NodeId>,
+        voters: &BTreeSet<NodeId>,
+    ) -> Option<NodeId> {
+        loads
+            .iter()
+            .filter(|(node, _)| open.contains(node) && !voters.contains(node))
+            .min_by_key(|(node, load)| (self.beside(**node, voters), **load, **node))
+            .map(|(node, _)| *node)
+    }
+
+    /// The voters of one more group: the idlest open nodes, in different zones.
+    pub fn voters(&self, wanted: &Voters, open: &BTreeSet<NodeId>) -> BTreeSet<NodeId> {
+        let (loads, mut voters) = (loads(wanted, open), BTreeSet::new());
+        for _ in 0..REPLICAS {
+            voters.extend(self.idlest(&loads, open, &voters));
+        }
+        voters
+    }
+
+    /// Replaces voters that are not active, and adds voters where there are too few. Only `open` nodes get new replicas.
+    /// Returns the groups that change. A voter that no node can replace stays.
+    pub fn repair(&self, wanted: &Voters, active: &BTreeSet<NodeId>, open: &BTreeSet<NodeId>) -> Voters {
+        let mut next = wanted.clone();
+        for group in wanted.keys() {
+            let mut voters = next[group].clone();
+            let leaving: Vec<NodeId> = voters.difference(active).copied().collect();
+            for node in leaving {
+                if let Some(substitute) = self.idlest(&loads(&next, active), open, &(&voters & active)) {
+                    voters.remove(&node);
+                    voters.insert(substitute);
+                    next.insert(*group, voters.clone());
+                } else if voters.intersection(active).count() >= replicas(active.len()) {
+                    voters.remove(&node);
+                    next.insert(*group, voters.clone());
+                }
+            }
+            while voters.len() < replicas(active.len()) {
+                let Some(node) = self.idlest(&loads(&next, active), open, &voters) else { break };
+                voters.insert(node);
                 next.insert(*group, voters.clone());
             }
         }
-        while voters.len() < replicas(active.len()) {
-            let Some(node) = idlest(&loads(&next, active), open, &voters) else { break };
-            voters.insert(node);
-            next.insert(*group, voters.clone());
-        }
+        next.retain(|group, voters| wanted[group] != *voters);
+        next
     }
-    next.retain(|group, voters| wanted[group] != *voters);
-    next
+
+    /// Moves a replica of each group that has two in one zone to an open node of a zone where it has none. Returns the
+    /// groups that change.
+    pub fn spread(&self, wanted: &Voters, open: &BTreeSet<NodeId>) -> Voters {
+        let mut next = wanted.clone();
+        // A voter that gives no answer may be in any zone.
+        for (group, voters) in wanted.iter().filter(|(_, it)| it.is_subset(open) && self.count(it) < it.len()) {
+            let loads = loads(&next, open);
+            let to = self.idlest(&loads, open, voters).filter(|to| self.beside(*to, voters) == 0);
+            let from = voters.iter().max_by_key(|node| (self.beside(**node, voters), loads[node], **node));
+            if let Some((from, to)) = from.zip(to) {
+                next.insert(*group, swapped(voters, *from, to));
+            }
+        }
+        next.retain(|group, voters| wanted[group] != *voters);
+        next
+    }
+
+    /// Moves replicas between the active nodes until no open one has two fewer than another, as far as no group is then
+    /// in fewer zones. Moves as few as possible. Returns the groups that change.
+    pub fn balance(&self, wanted: &Voters, active: &BTreeSet<NodeId>, open: &BTreeSet<NodeId>) -> Voters {
+        let mut next = wanted.clone();
+        next.extend(self.repair(wanted, active, open));
+        next.extend(self.spread(&next, open));
+        while let Some((group, voters)) = self.evening_move(&next, active, open) {
+            next.insert(group, voters);
+        }
+        next.retain(|group, voters| wanted[group] != *voters);
+        next
+    }
+
+    /// One move to the idlest node that can take one, from the fullest that has one to give.
+    fn evening_move(
+        &self,
+        wanted: &Voters,
+        active: &BTreeSet<NodeId>,
+        open: &BTreeSet<NodeId>,
+    ) -> Option<(GroupId, BTreeSet<NodeId>)> {
+        let mut idlest: Vec<(usize, NodeId)> =
+            loads(wanted, active).into_iter().map(|(node, load)| (load, node)).collect();
+        idlest.sort_unstable();
+        let mut fullest = idlest.clone();
+        fullest.sort_by_key(|&(load, node)| (std::cmp::Reverse(load), node));
+        let takers = idlest.iter().filter(|(_, node)| open.contains(node));
+        let mut pairs =
+            takers.flat_map(|&(low, to)| fullest.iter().filter(move |it| it.0 > low + 1).map(move |it| (it.1, to)));
+        pairs.find_map(|(from, to)| {
+            // The directory moves last, because every node has a copy of it anyway.
+            let mut movable = wanted.iter().rev().filter(|(_, voters)| voters.contains(&from) && !voters.contains(&to));
+            let (group, voters) = movable.find(|(_, it)| self.count(&swapped(it, from, to)) >= self.count(it))?;
+            Some((*group, swapped(voters, from, to)))
+        })
+    }
 }
 
-/// Moves replicas between the active nodes until no open one has two fewer than another. Moves as few as possible.
-/// Returns the groups that change.
-pub fn balance(wanted: &Voters, active: &BTreeSet<NodeId>, open: &BTreeSet<NodeId>) -> Voters {
-    let mut next = wanted.clone();
-    next.extend(repair(wanted, active, open));
-    loop {
-        let loads = loads(&next, active);
-        let idlest = loads.iter().filter(|(node, _)| open.contains(node)).min_by_key(|(node, load)| (**load, **node));
-        let Some((least, low)) = idlest else { break };
-        // Start with the fullest node. It may have no group that the idlest lacks.
-        let mut fuller: Vec<(&NodeId, &usize)> = loads.iter().filter(|(_, load)| **load > *low + 1).collect();
-        fuller.sort_by_key(|(node, load)| (std::cmp::Reverse(**load), **node));
-        let moved = fuller.into_iter().find_map(|(from, _)| {
-            let movable = |voters: &BTreeSet<NodeId>| voters.contains(from) && !voters.contains(least);
-            // The directory moves last, because every node has a copy of it anyway.
-            let group = next.iter().rev().find(|(_, voters)| movable(voters)).map(|(group, _)| *group)?;
-            Some((group, *from))
-        });
-        let Some((group, from)) = moved else { break };
-        let (least, voters) = (*least, next.get_mut(&group).expect("it was found there"));
-        voters.remove(&from);
-        voters.insert(least);
-    }
-    next.retain(|group, voters| wanted[group] != *voters);
-    next
+fn swapped(voters: &BTreeSet<NodeId>, from: NodeId, to: NodeId) -> BTreeSet<NodeId> {
+    voters.iter().map(|voter| if *voter == from { to } else { *voter }).collect()
 }
 
 #[cfg(test)]
@@ -169,6 +269,37 @@ mod tests {
         assert_eq!(changes.len(), 6);
         assert!(!changes.contains_key(&GroupId::DIRECTORY));
         assert!(balance(&next, &active, &active).is_empty());
+    }
+
+    /// Node 1 is in the zone of the first letter, and so on.
+    fn zones(letters: &str) -> Zones {
+        Zones((1..).zip(letters.chars().map(String::from)).collect())
+    }
+
+    #[test]
+    fn new_groups_are_in_three_zones_and_evenly_on_their_nodes() {
+        let (zones, all, mut wanted) = (zones("aabbcc"), nodes(1..=6), Voters::new());
+        for group in (0..12).map(GroupId) {
+            wanted.insert(group, zones.voters(&wanted, &all));
+        }
+        assert!(wanted.values().all(|voters| zones.count(voters) == 3 && zones.decisive(voters).is_none()));
+        assert_eq!(spread(&wanted, &all), (6, 6));
+    }
+
+    #[test]
+    fn groups_of_one_zone_move_into_those_that_come_and_no_change_takes_them_out() {
+        let (zones, all) = (zones("aaabbc"), nodes(1..=6));
+        let mut wanted = placed(7, &nodes(1..=3));
+        assert_eq!(zones.decisive(&wanted[&GroupId(1)]), Some("a"));
+        assert!(zones.spread(&wanted, &nodes(2..=6)).is_empty(), "node 1 may be anywhere");
+        (0..2).for_each(|_| wanted.extend(zones.spread(&wanted, &all)));
+        assert!(zones.spread(&wanted, &all).is_empty());
+        wanted.extend(zones.balance(&wanted, &all, &all));
+        let loads: Vec<usize> = loads(&wanted, &all).into_values().collect();
+        assert!(loads[..3].iter().all(|load| (2..=3).contains(load)) && loads[3..] == [4, 4, 8], "{loads:?}");
+        let left = nodes([1, 2, 3, 5, 6]);
+        wanted.extend(zones.repair(&wanted, &left, &left));
+        assert!(wanted.values().all(|voters| zones.count(voters) == 3 && voters.is_subset(&left)), "{wanted:?}");
     }
 
     #[test]

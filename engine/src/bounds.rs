@@ -88,6 +88,8 @@ pub(crate) struct Bounds {
     pub(crate) sign_ins_max: usize,
     /// The most nodes, removed ones included.
     pub(crate) nodes_max: usize,
+    /// Of so many groups, one is left free for hot sales.
+    pub(crate) groups_per_free: u32,
 }
 
 impl Bounds {
@@ -129,6 +131,7 @@ impl Bounds {
         roles_max: 1_000,
         sign_ins_max: 10_000,
         nodes_max: 10_000,
+        groups_per_free: 8,
     };
 
     /// So small that short tests reach them all.
@@ -170,5 +173,6 @@ impl Bounds {
         roles_max: 3,
         sign_ins_max: 3,
         nodes_max: 8,
+        groups_per_free: 4,
     };
 }

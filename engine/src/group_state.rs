@@ -229,6 +229,12 @@ impl GroupState {
         Retention { now: self.now, age_max: limits.request_age_max, count_max, bytes_max }
     }
 
+    /// See [`StateMachine::has_expired`](crate::StateMachine::has_expired).
+    pub(crate) fn has_expired(&self, at: Timestamp) -> bool {
+        self.ledger.has_any_expired(Retention { now: at, ..self.request_retention() })
+            || self.journal.has_expired(at, self.limits.event_age_min)
+    }
+
     /// Forgets some of the requests that are too old or too many. Call it exactly once per command: then the result
     /// does not depend on how commands were cut into batches.
     pub(crate) fn forget_requests(&mut self) {

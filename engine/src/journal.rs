@@ -107,14 +107,21 @@ impl Journal {
         lapsed
     }
 
+    /// Whether the oldest page is full, and every sink has acknowledged it.
+    fn may_forget(&self) -> bool {
+        let end = self.oldest_page_end();
+        end <= self.records.next() && self.sinks.values().all(|sink| sink.is_lapsed || sink.acknowledged >= end)
+    }
+
+    /// Whether [`forget`](Self::forget) would drop anything.
+    pub(crate) fn has_expired(&self, now: Timestamp, age_min: Millis) -> bool {
+        self.may_forget() && self.time_of(self.oldest_page_end()).is_some_and(|at| at + age_min <= now)
+    }
+
     /// Drops whole pages that every sink has acknowledged and whose events are all older than `age_min`.
     pub(crate) fn forget(&mut self, now: Timestamp, age_min: Millis) {
-        loop {
+        while self.may_forget() {
             let end = self.oldest_page_end();
-            let is_wanted = self.sinks.values().any(|sink| !sink.is_lapsed && sink.acknowledged < end);
-            if end > self.records.next() || is_wanted {
-                return;
-            }
             let at = match self.oldest_page_at {
                 Some(at) => at,
                 None => self.record(end - 1).expect("the page is full").at,

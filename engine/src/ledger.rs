@@ -111,6 +111,17 @@ impl Ledger {
         at + age_max <= now || is_over
     }
 
+    /// Whether the oldest record has expired.
+    pub(crate) fn has_any_expired(&self, retention: Retention) -> bool {
+        let first = self.records.first();
+        self.records.get(first).is_some_and(|record| self.has_expired(first, at_of(record), retention))
+    }
+
+    /// Gives back the memory that the index needed for a crowd.
+    pub(crate) fn shrink(&mut self) {
+        self.index.shrink(|&(hash, _)| hash);
+    }
+
     /// Forgets expired records, oldest first, as many as one command may.
     pub(crate) fn forget(&mut self, retention: Retention) {
         let mut first = self.records.first();

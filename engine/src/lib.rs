@@ -54,6 +54,7 @@ pub mod model;
 pub mod money;
 mod neighbours;
 pub mod outcome;
+mod packing;
 pub mod plan;
 #[deprecated(note = "bugs are planted in a copy of the code: see sim/planted")]
 pub mod planted;

@@ -42,6 +42,10 @@ pub(crate) mod cost {
     pub(crate) const READ: usize = 2;
     /// To copy a record for the answer.
     pub(crate) const COPY: usize = 4;
+    /// To read a record of a page that is packed: its share of unpacking the page.
+    pub(crate) const READ_PACKED: usize = 32;
+    /// To unpack a showtime of the usual size.
+    pub(crate) const UNPACKED: usize = 4_096;
     /// To compute which ticket has a place in a line that was drawn.
     pub(crate) const PLACED: usize = 90;
     /// Bytes of text that are searched for a word in one unit.

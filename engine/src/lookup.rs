@@ -64,6 +64,16 @@ impl<T> Index<T> {
         self.len += 1;
     }
 
+    /// Gives memory back if hardly anything is left of many entries.
+    pub(crate) fn shrink(&mut self, hash_of: impl Fn(&T) -> u64) {
+        let is_sparse = self.tables.len() > 1 || self.tables[0].capacity() > 64.max(8 * self.len);
+        if is_sparse && self.len < self.split_at / 4 {
+            for entry in self.clear(self.len).into_iter().flatten() {
+                self.insert(hash_of(&entry), entry, &hash_of);
+            }
+        }
+    }
+
     /// Takes an entry out, if it is there.
     pub(crate) fn remove(&mut self, hash: u64, same: impl FnMut(&T) -> bool) -> Option<T> {
         let table = self.table(hash);

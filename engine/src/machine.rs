@@ -49,6 +49,23 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
     /// When the next thing falls due, if anything does. A leader proposes a tick then.
     fn next_due(&self) -> Option<Timestamp>;
 
+    /// Whether replies or events are kept that a tick at this time would forget. They are forgotten only as commands are
+    /// applied, so a leader proposes a tick for them now and then.
+    fn has_expired(&self, _at: Timestamp) -> bool {
+        false
+    }
+
+    /// Takes a short step towards less memory, and says whether there is another. What has not changed since `before` is
+    /// packed, and unpacked again when it is needed. No row, reply or answer shows it, so each replica does it alone.
+    fn tidy(&mut self, _before: Timestamp) -> bool {
+        false
+    }
+
+    /// The announced opening of a sale that is nearest to this time, before or after.
+    fn opening_near(&self, _at: Timestamp) -> Option<Timestamp> {
+        None
+    }
+
     /// Log time of the last batch applied.
     fn now(&self) -> Timestamp;
 

@@ -95,6 +95,8 @@ pub struct Rules {
     /// A late payment goes back if its order was cancelled or its sale has closed. Without this rule it buys seats that are
     /// still free.
     pub ends_are_final: bool,
+    /// The last eighth of the groups is left free for hot sales: other showtimes go there only if the rest is full.
+    pub leaves_groups_free: bool,
 }
 
 impl Rules {
@@ -134,6 +136,7 @@ impl Rules {
             codes_pass_full_lines: is_third,
             signs_cookies_with_ed25519: is_third,
             ends_are_final: is_third,
+            leaves_groups_free: is_third,
         }
     }
 }

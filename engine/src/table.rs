@@ -1,11 +1,15 @@
-//! Numbered values in pages: the page is the unit of dirtiness and of storage.
+//! Numbered values in pages: the page is the unit of dirtiness, of storage and of packing.
 
+use crate::look::cost;
+use crate::packing::{pack, unpack};
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value_of};
 use serde::{Serialize, de::DeserializeOwned};
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::OnceLock;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 /// Values per page.
-const PAGE_LEN: u64 = 64;
+pub(crate) const PAGE_LEN: u64 = 64;
 
 #[cfg(test)]
 thread_local! {
@@ -26,6 +30,12 @@ pub(crate) struct Table<T> {
     pages: BTreeMap<u64, Page<T>>,
     len: u64,
     dirty: Dirty,
+    /// The pages before this one were packed.
+    packed_before: u64,
+    /// Those of them that have changed since.
+    reopened: BTreeSet<u64>,
+    /// Whether a packed page may have been read, which leaves a copy.
+    has_copies: AtomicBool,
 }
 
 /// Pages that changed since they were last written.
@@ -51,17 +61,73 @@ impl Dirty {
 
 #[derive(Debug)]
 struct Page<T> {
+    /// Empty while it is packed.
     slots: Vec<Option<T>>,
     live: u64,
+    packed: Option<Box<Packed<T>>>,
+}
+
+/// The row of a page, compressed.
+#[derive(Debug)]
+struct Packed<T> {
+    row: Box<[u8]>,
+    /// The slots, once somebody has read them.
+    copy: OnceLock<Vec<Option<T>>>,
+}
+
+impl<T: DeserializeOwned> Packed<T> {
+    fn slots(&self) -> Vec<Option<T>> {
+        let row = Row { key: Vec::new(), value: unpack(&self.row) };
+        let live: Vec<(u8, T)> = row.decode().expect("it was packed here");
+        let mut slots: Vec<Option<T>> = (0..PAGE_LEN).map(|_| None).collect();
+        live.into_iter().for_each(|(slot, value)| slots[usize::from(slot)] = Some(value));
+        slots
+    }
+}
+
+impl<T: DeserializeOwned> Page<T> {
+    /// Unpacks it, so that it can change.
+    #[cold]
+    fn open(&mut self) {
+        if let Some(mut packed) = self.packed.take() {
+            self.slots = packed.copy.take().unwrap_or_else(|| packed.slots());
+        }
+    }
 }
 
 impl<T> Default for Table<T> {
     fn default() -> Self {
-        Self { pages: BTreeMap::new(), len: 0, dirty: Dirty::default() }
+        let (pages, dirty, reopened, has_copies) = Default::default();
+        Self { pages, len: 0, dirty, packed_before: 0, reopened, has_copies }
     }
 }
 
-impl<T> Table<T> {
+impl<T: DeserializeOwned> Table<T> {
+    fn slots<'a>(&'a self, page: &'a Page<T>) -> &'a [Option<T>] {
+        page.packed.as_ref().map_or(&page.slots, |packed| self.copy(packed))
+    }
+
+    #[cold]
+    fn copy<'a>(&self, packed: &'a Packed<T>) -> &'a [Option<T>] {
+        packed.copy.get_or_init(|| {
+            self.has_copies.store(true, Ordering::Relaxed);
+            packed.slots()
+        })
+    }
+
+    /// Makes a page ready to change.
+    fn reopen(&mut self, page: u64) {
+        if page < self.packed_before {
+            self.pages.get_mut(&page).into_iter().for_each(Page::open);
+            self.reopened.insert(page);
+        }
+    }
+
+    /// What a query spends on reading the value of this number.
+    pub(crate) fn read_cost(&self, number: u64) -> usize {
+        if number / PAGE_LEN < self.packed_before { cost::READ_PACKED } else { cost::READ }
+    }
+
     /// How many values there are.
     pub(crate) fn len(&self) -> u64 {
         self.len
@@ -70,12 +136,13 @@ impl<T> Table<T> {
     /// The value of this number.
     pub(crate) fn get(&self, number: u64) -> Option<&T> {
         note_read();
-        self.pages.get(&(number / PAGE_LEN))?.slots.get((number % PAGE_LEN) as usize)?.as_ref()
+        self.slots(self.pages.get(&(number / PAGE_LEN))?).get((number % PAGE_LEN) as usize)?.as_ref()
     }
 
     /// The value of this number, to be changed. Its page counts as changed.
     pub(crate) fn get_mut(&mut self, number: u64) -> Option<&mut T> {
         let page = number / PAGE_LEN;
+        self.reopen(page);
         let value = self.pages.get_mut(&page)?.slots.get_mut((number % PAGE_LEN) as usize)?.as_mut()?;
         self.dirty.touch(page);
         Some(value)
@@ -84,7 +151,8 @@ impl<T> Table<T> {
     /// Adds a value under a number that has none.
     pub(crate) fn insert(&mut self, number: u64, value: T) {
         let page = number / PAGE_LEN;
-        let empty = || Page { slots: Vec::with_capacity(PAGE_LEN as usize), live: 0 };
+        self.reopen(page);
+        let empty = || Page { slots: Vec::with_capacity(PAGE_LEN as usize), live: 0, packed: None };
         let page_mut = self.pages.entry(page).or_insert_with(empty);
         let slot = (number % PAGE_LEN) as usize;
         if page_mut.slots.len() <= slot {
@@ -100,6 +168,7 @@ impl<T> Table<T> {
     /// Removes the value of this number.
     pub(crate) fn remove(&mut self, number: u64) -> Option<T> {
         let page = number / PAGE_LEN;
+        self.reopen(page);
         let page_mut = self.pages.get_mut(&page)?;
         let value = page_mut.slots.get_mut((number % PAGE_LEN) as usize)?.take()?;
         page_mut.live -= 1;
@@ -120,7 +189,7 @@ impl<T> Table<T> {
     /// The values below this number, the highest first.
     pub(crate) fn iter_before(&self, before: u64) -> impl Iterator<Item = (u64, &T)> {
         let values = self.pages.range(..=before / PAGE_LEN).rev().flat_map(|(number, page)| {
-            let slots = page.slots.iter().enumerate().rev();
+            let slots = self.slots(page).iter().enumerate().rev();
             slots.filter_map(move |(slot, value)| Some((number * PAGE_LEN + slot as u64, value.as_ref()?)))
         });
         values.filter(move |&(number, _)| number < before).inspect(|_| note_read())
@@ -130,14 +199,43 @@ impl<T> Table<T> {
     pub(crate) fn iter_from(&self, from: u64) -> impl Iterator<Item = (u64, &T)> {
         let values = self.pages.range(from / PAGE_LEN..).flat_map(|(number, page)| {
             let first = number * PAGE_LEN;
-            page.slots.iter().zip(first..).filter_map(|(value, number)| Some((number, value.as_ref()?)))
+            self.slots(page).iter().zip(first..).filter_map(|(value, number)| Some((number, value.as_ref()?)))
         });
         values.filter(move |&(number, _)| number >= from).inspect(|_| note_read())
     }
 }
 
 impl<T: Serialize + DeserializeOwned> Table<T> {
+    /// Drops the copies that reading has left, and packs one page whose numbers are all below `below`. Returns whether
+    /// there was one.
+    pub(crate) fn pack_below(&mut self, below: u64) -> bool {
+        if std::mem::take(self.has_copies.get_mut()) {
+            let packed = self.pages.values_mut().filter_map(|page| page.packed.as_mut());
+            packed.for_each(|packed| drop(packed.copy.take()));
+        }
+        let next = || self.pages.range(self.packed_before..).next().map(|(&number, _)| number);
+        let Some(number) = self.reopened.pop_first().or_else(|| next().filter(|number| *number < below / PAGE_LEN))
+        else {
+            return false;
+        };
+        self.packed_before = self.packed_before.max(number + 1);
+        if let Some(page) = self.pages.get_mut(&number) {
+            page.packed = Some(Box::new(Packed { row: pack(&Self::page_row(page)), copy: OnceLock::new() }));
+            page.slots = Vec::new();
+        }
+        true
+    }
+
+    /// How many pages take all their memory.
+    #[cfg(test)]
+    pub(crate) fn pages_unpacked(&self) -> usize {
+        self.pages.values().filter(|page| page.packed.as_ref().is_none_or(|it| it.copy.get().is_some())).count()
+    }
+
     fn page_row(page: &Page<T>) -> Vec<u8> {
+        if let Some(packed) = &page.packed {
+            return unpack(&packed.row);
+        }
         let live: Vec<(u8, &T)> =
             page.slots.iter().enumerate().filter_map(|(slot, value)| Some((slot as u8, value.as_ref()?))).collect();
         row_value_of(&live, 4_096)

@@ -1,7 +1,9 @@
 //! The settings of a node, what it needs from outside, and why it may refuse to start.
 
 use crate::checkpoint::{ForeignCheckpoints, NoAnswer};
-use crate::seams::{CheckpointStore, Clock, Connector, Disk, Spawner, check_address, is_damage};
+use crate::seams::{
+    CheckpointStore, Clock, Connector, Disk, MemoryMeter, Spawner, Unmeasured, check_address, is_damage,
+};
 use crate::types::NodeId;
 use crate::wal::{OpenError, Owner, WalConfig};
 use openraft::{Config, SnapshotPolicy};
@@ -57,6 +59,48 @@ pub struct NodeConfig {
     pub proposals: Bounds,
     /// How many bytes of rows are read from a checkpoint, or sent in a snapshot, at a time.
     pub checkpoint_page_bytes: usize,
+}
+
+/// The longest name of a zone.
+const ZONE_LEN_MAX: usize = 63;
+
+/// More settings of a node. Begin with [`NodeOptions::default`].
+#[derive(Clone)]
+#[non_exhaustive]
+pub struct NodeOptions {
+    /// Measures the node's memory. Without one, the node never runs short.
+    pub meter: Arc<dyn MemoryMeter>,
+    /// The version that the node behaves like.
+    pub version: Version,
+    /// What fails together with this node: a rack, a room, a region. A group is kept in as many zones as possible.
+    pub zone: Option<String>,
+    /// How long before and after an announced opening the controller moves nothing, unless a node is lost.
+    pub calm: Duration,
+    /// Showtimes and orders that have not changed for so long are packed.
+    pub pack_after: Duration,
+}
+
+impl Default for NodeOptions {
+    fn default() -> Self {
+        let (calm, pack_after) = (Duration::from_secs(5 * 60), crate::state::PACK_AFTER);
+        Self { meter: Arc::new(Unmeasured), version: Version::default(), zone: None, calm, pack_after }
+    }
+}
+
+impl NodeOptions {
+    /// Checks that the settings make sense.
+    pub fn check(&self) -> Result<(), StartError> {
+        match &self.zone {
+            Some(zone) if !is_name(zone) || zone.len() > ZONE_LEN_MAX => Err(StartError::Config(format!(
+                "the zone {zone:?} is not made of 1 to {ZONE_LEN_MAX} letters, digits, '-', '_' and '.'"
+            ))),
+            _ => Ok(()),
+        }
+    }
+}
+
+fn is_name(text: &str) -> bool {
+    !text.is_empty() && text.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
 }
 
 /// Raft's timing.
@@ -121,7 +165,7 @@ impl NodeConfig {
     /// Checks that the settings make sense.
     pub fn check(&self) -> Result<(), StartError> {
         let bad = |reason: String| Err(StartError::Config(reason));
-        if self.cluster.is_empty() || !self.cluster.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c)) {
+        if !is_name(&self.cluster) {
             return bad(format!(
                 "the cluster's name {:?} is not made of letters, digits, '-', '_' and '.'",
                 self.cluster

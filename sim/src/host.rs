@@ -22,12 +22,15 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::Notify;
 use vestibule_engine::{LEVEL_MAX, Level};
-use vestibule_raft::node::{Node, NodeConfig, NodeSeams, StartError, Timing, Version};
+use vestibule_raft::node::{Node, NodeConfig, NodeOptions, NodeSeams, StartError, Timing};
 use vestibule_raft::types::NodeId;
 use vestibule_raft::wal::{OpenError, Owner, Wal, WalConfig};
 
 /// The cluster's name, and its id in files.
 const CLUSTER: (&str, u64) = ("sim", 0x51);
+
+/// How long nothing moves before and after an opening: a part of the sale.
+const CALM: Duration = Duration::from_millis(1_500);
 
 /// Whether a machine's node belongs to the cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -96,7 +99,7 @@ pub struct Machine {
     pub installed: Cell<Level>,
     /// The newest level that the program supports which runs, or ran last.
     pub running: Cell<Level>,
-    client_memory: Duration,
+    options: NodeOptions,
     config: NodeConfig,
     incarnation: Cell<u128>,
     trace: Trace,
@@ -147,7 +150,7 @@ impl Machine {
             has_returned: Cell::new(false),
             installed: Cell::new(installed),
             running: Cell::new(installed),
-            client_memory: options.upgrade.as_ref().map_or(Version::default().client_memory, |u| u.client_memory),
+            options: node_options(id, options),
             config: config(id, options),
             incarnation: Cell::new(dice.wide()),
             trace: trace.clone(),
@@ -357,9 +360,28 @@ impl Machine {
             owner,
         };
         let incoming = net::listen(PORT, self.trace.clone(), self.certificate.clone()).await?;
-        let version = Version { level: self.running.get(), client_memory: self.client_memory };
-        Node::start_measured(Arc::new(self.memory.clone()), version, self.config.clone(), seams, incoming).await
+        let mut options = self.options.clone();
+        (options.meter, options.version.level) = (Arc::new(self.memory.clone()), self.running.get());
+        Node::start_with(options, self.config.clone(), seams, incoming).await
     }
+
+    /// The zone that its node names.
+    pub(crate) fn zone(&self) -> Option<&str> {
+        self.options.zone.as_deref()
+    }
+}
+
+fn node_options(id: NodeId, options: &Options) -> NodeOptions {
+    let mut node = NodeOptions::default();
+    (node.zone, node.calm) = (options.zone(id), CALM);
+    if let Some(upgrade) = &options.upgrade {
+        node.version.client_memory = upgrade.client_memory;
+    }
+    // Replicas that pack are compared with replicas that do not.
+    if options.grows && id % 2 == 1 {
+        node.pack_after = Duration::ZERO;
+    }
+    node
 }
 
 fn config(id: NodeId, options: &Options) -> NodeConfig {

@@ -102,6 +102,10 @@ pub enum Kind {
     GatewayCut,
     /// The clock of a gateway is some seconds off.
     GatewayClock,
+    /// The cluster gets one more group.
+    AddGroup,
+    /// All nodes of a zone lose power.
+    ZoneLoss,
 }
 
 /// Every kind, its name, and its weight in runs that have it.
@@ -154,9 +158,16 @@ pub const KINDS: &[(Kind, &str, u64)] = &[
     (Kind::ShortOfMemory, "short-of-memory", 2),
     (Kind::GatewayCut, "gateway-cut", 4),
     (Kind::GatewayClock, "gateway-clock", 2),
+    (Kind::AddGroup, "add-group", 6),
+    (Kind::ZoneLoss, "zone-loss", 4),
 ];
 
 impl Kind {
+    /// Whether it comes only in runs in which the cluster grows.
+    pub(crate) fn is_of_growth(self) -> bool {
+        matches!(self, Self::AddGroup | Self::ZoneLoss)
+    }
+
     /// Whether it needs a spare machine.
     pub fn takes_spare(self) -> bool {
         matches!(

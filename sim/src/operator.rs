@@ -1,4 +1,4 @@
-//! The cluster's operator: adds, drains and removes nodes, rebalances groups and transfers leaders, with the calls that
+//! The cluster's operator: adds, drains and removes nodes, adds and rebalances groups and transfers leaders, with the calls that
 //! `vestibule ctl` makes. It carries out one order after the other and waits until each has taken effect. Only removals
 //! run on in the background, since a node may be able to leave only after another one has left.
 
@@ -38,6 +38,8 @@ enum Order {
     Add(NodeId),
     Remove(NodeId),
     Drain(NodeId),
+    /// Up to so many in all.
+    AddGroup(u32),
     Rebalance,
     Transfer(GroupId, NodeId),
     Flood(GroupId),
@@ -103,6 +105,12 @@ impl Operator {
         self.order(Order::Drain(node));
     }
 
+    /// Orders one more group, unless there are `max`. The operator does not wait until it is formed, so that other orders
+    /// meet a group that is not.
+    pub fn add_group(&self, max: u32) {
+        self.order(Order::AddGroup(max));
+    }
+
     /// Orders the groups to be spread evenly.
     pub fn rebalance(&self) {
         self.order(Order::Rebalance);
@@ -165,6 +173,14 @@ impl Operator {
                 }
                 Order::Remove(node) => self.do_remove(admin, node).await,
                 Order::Drain(node) => self.do_drain(admin, node).await,
+                // Not repeated: an upgrade that it would wait for may wait for the next order.
+                Order::AddGroup(max) => {
+                    let grow = async { admin.grow(max.min(admin.group_plan().await?.planned + 1)).await };
+                    match grow.await {
+                        Ok(()) => self.tally.happened(Kind::AddGroup),
+                        Err(error) => self.note(format!("{order:?}: {error}")),
+                    }
+                }
                 Order::Rebalance => {
                     self.insist("rebalance", async || admin.rebalance().await).await;
                     self.tally.happened(Kind::Rebalance);

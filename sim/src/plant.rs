@@ -14,7 +14,7 @@ use crate::host::{Machine, Standing};
 use crate::kind::Kind;
 use crate::names::{address, gateway_name, host_name};
 use crate::operator::{OPERATOR, Operator};
-use crate::options::Options;
+use crate::options::{GROUPS_ADDED_MAX, Options};
 use crate::power::{Edge, End};
 use crate::scan;
 use crate::tally::Tally;
@@ -26,8 +26,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::time::{Duration, SystemTime};
 use vestibule_engine::{
-    Directory, DirectoryAnswer, DirectoryQuery, GroupId, LEVEL_MAX, NodeRecord, NodeState, PlacementRecord,
-    StateMachine, codec,
+    DirectoryAnswer, DirectoryQuery, GroupId, LEVEL_MAX, NodeRecord, NodeState, PlacementRecord, codec,
 };
 use vestibule_raft::node::Node;
 use vestibule_raft::node::inspect::GroupView;
@@ -48,6 +47,8 @@ pub struct Plant {
     founders: NodeId,
     /// Whether all other nodes join by themselves instead of waiting to be added.
     spares_join: bool,
+    /// The most shard groups that the cluster may get.
+    pub(crate) groups_max: u32,
     /// The machines of nodes.
     pub machines: BTreeMap<NodeId, Rc<Machine>>,
     /// The gateways.
@@ -150,6 +151,7 @@ impl Plant {
             latency_max: options.latency.1,
             founders: options.nodes,
             spares_join: options.spares_join,
+            groups_max: options.groups + GROUPS_ADDED_MAX,
             base_skew: machines.keys().copied().zip(options.base_skew_ms.iter().copied()).collect(),
             machines,
             gateways,
@@ -282,20 +284,21 @@ impl Plant {
         self.machines.values().filter(|machine| machine.standing.get() == standing).map(|machine| machine.id).collect()
     }
 
-    /// The nodes and placements in the directory, from its most advanced replica.
-    pub fn directory(&self) -> (BTreeMap<NodeId, NodeRecord>, BTreeMap<GroupId, PlacementRecord>) {
+    /// Asks the most advanced replica of the directory.
+    fn ask_directory(&self, query: &DirectoryQuery) -> Option<DirectoryAnswer> {
         let nodes = self.members().into_iter().filter_map(|id| self.machines[&id].node());
         let states = nodes.filter_map(|node| node.state(GroupId::DIRECTORY));
-        let Some(state) = states.max_by_key(|state| state.progress().next_index) else { return Default::default() };
-        let ask = |query: DirectoryQuery| {
-            let (answer, _) = state.query(&codec::encode(&query)).ok()?;
-            codec::decode::<<Directory as StateMachine>::Answer>(&answer).ok()
-        };
-        let nodes = match ask(DirectoryQuery::Nodes) {
+        let (answer, _) = states.max_by_key(|state| state.progress().next_index)?.query(&codec::encode(query)).ok()?;
+        codec::decode(&answer).ok()
+    }
+
+    /// The nodes and placements in the directory, from its most advanced replica.
+    pub fn directory(&self) -> (BTreeMap<NodeId, NodeRecord>, BTreeMap<GroupId, PlacementRecord>) {
+        let nodes = match self.ask_directory(&DirectoryQuery::Nodes) {
             Some(DirectoryAnswer::Nodes(nodes)) => nodes.into_iter().map(|node| (node.node.0, node)).collect(),
             _ => BTreeMap::new(),
         };
-        let placements = match ask(DirectoryQuery::Placements) {
+        let placements = match self.ask_directory(&DirectoryQuery::Placements) {
             Some(DirectoryAnswer::Placements(placements)) => {
                 placements.into_iter().map(|placement| (placement.group, placement)).collect()
             }
@@ -407,8 +410,20 @@ impl Plant {
         if let Some(node) = self.members().iter().find(|node| self.machines[*node].running.get() < LEVEL_MAX) {
             return Some(format!("node {node} runs an older version"));
         }
-        for (group, placement) in self.directory().1 {
+        if let Some(DirectoryAnswer::GroupPlan(plan)) = self.ask_directory(&DirectoryQuery::GroupPlan)
+            && plan.count < plan.planned
+        {
+            return Some(format!("{} of {} groups are formed", plan.count, plan.planned));
+        }
+        let (nodes, placements) = self.directory();
+        let active = nodes.iter().filter(|(_, node)| node.state == NodeState::Active);
+        let zones: BTreeSet<&str> = active.filter_map(|(node, _)| self.machines[node].zone()).collect();
+        for (group, placement) in placements {
             let wanted: BTreeSet<NodeId> = placement.voters.iter().map(|voter| voter.0).collect();
+            let used: BTreeSet<&str> = wanted.iter().filter_map(|node| self.machines[node].zone()).collect();
+            if used.len() < zones.len().min(wanted.len()) {
+                return Some(format!("{group} is only in {used:?} of {zones:?}"));
+            }
             let views = self.views(group);
             if !views.values().any(|view| view.is_leader && view.voters == wanted) {
                 return Some(format!("{group} has no leader with the desired voters {wanted:?}"));

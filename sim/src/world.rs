@@ -70,6 +70,8 @@ pub enum Failure {
 /// Plays a run.
 pub struct World {
     options: Options,
+    /// The shard groups, planned ones included.
+    groups: u32,
     plan: Plan,
     trace: Trace,
     plant: Plant,
@@ -119,6 +121,7 @@ impl World {
         let upgrades = Upgrades::new(options.upgrade.clone(), Dice::new(options.seed, "upgrades"), trace.clone());
         Self {
             timely: Timely::new(&options),
+            groups: options.groups,
             options,
             plan,
             trace,
@@ -288,11 +291,12 @@ impl World {
         }
         look.happenings.iter().for_each(|happening| self.count(happening));
         look.visits.iter().for_each(|event| self.count_visit(event));
-        self.weather.observe(&look, &self.plant, self.options.groups as usize + 1, &self.trace);
+        self.weather.observe(&look, &self.plant, self.groups as usize + 1, &self.trace);
         let observed = checkers::observe(&mut self.checkers, &mut look);
         // What broke a rule has to be in the trace.
         self.note_events(&look);
         observed?;
+        self.groups = checkers::formed::planned(&look).fold(self.groups, u32::max);
         self.timely.observe(&look, &self.weather.health, &self.checkers.due())?;
         self.director.observe(&look);
         let anew = look.played.iter().flat_map(|played| &played.commands).filter(|told| told.is_anew).count() as u64;
@@ -368,7 +372,7 @@ impl World {
         if self.options.relays == 0 {
             return Ok(());
         }
-        let is_over = |world: &mut Self| world.relays.are_done(&world.plant) && world.is_still();
+        let is_over = |world: &mut Self| world.relays.are_done(&world.plant, world.groups) && world.is_still();
         self.run_until("relays have acknowledged every event, and nothing is parked", self.patience(), is_over)
     }
 }

@@ -98,6 +98,12 @@ impl Crowd {
         });
     }
 
+    /// The longest that any buyer has waited for an answer since this was last asked. Those who wait now are waited for.
+    pub(crate) fn take_longest_wait(&self) -> Duration {
+        self.goes_on(4 * BUYERS);
+        Duration::from_millis(self.stall.longest_wait_millis.swap(0, Ordering::SeqCst))
+    }
+
     /// Has one more buyer hold one more seat, and returns the hold's id once it is acknowledged.
     pub(crate) fn hold_one(&self) -> String {
         let Stall { seats, showtime, extra, .. } = &*self.stall;

@@ -16,14 +16,14 @@ fn rush(cluster: &Cluster, seed: &str) -> Process {
 }
 
 /// The outcome of a command of the operator's.
-fn operate(cluster: &Cluster, args: &[&str]) -> Value {
+pub(crate) fn operate(cluster: &Cluster, args: &[&str]) -> Value {
     let output = cluster.ctl(args).args(["--timeout-seconds", "100", "--json"]).output().expect("the binary runs");
     assert!(output.status.success(), "{args:?}: {}", String::from_utf8_lossy(&output.stderr));
     serde_json::from_slice(&output.stdout).expect("one line of JSON")
 }
 
 /// In how many groups a node votes, by the reports of their leaders.
-fn votes_of(cluster: &Cluster, id: usize) -> usize {
+pub(crate) fn votes_of(cluster: &Cluster, id: usize) -> usize {
     let status = cluster.status();
     let all = status.iter().flat_map(|node| {
         let groups = node["groups"].as_array().cloned().unwrap_or_default();
@@ -33,7 +33,7 @@ fn votes_of(cluster: &Cluster, id: usize) -> usize {
 }
 
 /// Removes a node while people buy. Its process ends by itself.
-fn remove(cluster: &mut Cluster, id: usize) {
+pub(crate) fn remove(cluster: &mut Cluster, id: usize) {
     let removed = operate(cluster, &["remove-node", &id.to_string()]);
     assert_eq!(removed["state"], "removed", "{removed}");
     assert!(!cluster.node_ends(id).success(), "a removed node says that it cannot go on");

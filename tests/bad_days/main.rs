@@ -9,6 +9,7 @@ mod support;
 mod coming_and_going;
 mod damaged;
 mod frozen;
+mod growing;
 mod killed;
 mod partition;
 mod power_cut;

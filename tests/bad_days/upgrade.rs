@@ -166,7 +166,7 @@ fn lead(cluster: &Cluster, id: usize, group: &str) {
 
 /// Waits until all groups are at the highest level that every node supports. A node that reports no level supports
 /// level 1 only.
-fn wait_for_level(cluster: &Cluster) {
+pub(crate) fn wait_for_level(cluster: &Cluster) {
     let level = |of: &Value, name: &str| of[name].as_u64().unwrap_or(1);
     eventually("every group is on the highest level", || {
         let status = cluster.status();

@@ -188,6 +188,10 @@ pub(crate) struct Cluster {
     /// Where the certificates are, if there are any.
     certificates: Option<PathBuf>,
     name: String,
+    /// See [`Self::ask_from`].
+    asked_from: Option<usize>,
+    /// The shard groups that it begins with.
+    groups: u64,
     /// More arguments of every node.
     more: Vec<String>,
     /// More arguments of every gateway.
@@ -227,6 +231,14 @@ impl Cluster {
         let mut cluster = Self::prepare(nodes, gateways);
         cluster.program = program.into();
         cluster.more = more.iter().map(|&arg| arg.to_owned()).collect();
+        cluster.start_all();
+        cluster
+    }
+
+    /// The same with so many shard groups.
+    pub(crate) fn start_with_groups(program: &Path, nodes: usize, gateways: usize, groups: u64) -> Self {
+        let mut cluster = Self::prepare(nodes, gateways);
+        (cluster.program, cluster.groups) = (program.into(), groups);
         cluster.start_all();
         cluster
     }
@@ -353,6 +365,8 @@ impl Cluster {
             gateways: Vec::new(),
             certificates: None,
             name: "vestibule".to_owned(),
+            asked_from: None,
+            groups: GROUPS,
             more: Vec::new(),
             more_of_gateways: &[],
             namespaces: Vec::new(),
@@ -429,7 +443,17 @@ impl Cluster {
 
     /// The addresses of the first nodes, as `--nodes` takes them. They know all nodes that came later.
     pub(crate) fn node_list(&self) -> String {
-        self.founders().map(|(_, address)| address.to_string()).collect::<Vec<_>>().join(",")
+        let first = self.founders().map(|(_, address)| address);
+        let asked: Vec<_> = match self.asked_from {
+            Some(id) => self.node_addresses[id - 1..].iter().collect(),
+            None => first.collect(),
+        };
+        asked.into_iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
+    }
+
+    /// From now on, tools and new gateways are given the nodes from this one on.
+    pub(crate) fn ask_from(&mut self, id: usize) {
+        self.asked_from = Some(id);
     }
 
     fn founders(&self) -> impl Iterator<Item = (usize, &SocketAddr)> {
@@ -510,7 +534,7 @@ impl Cluster {
 
     fn node_args(&self, id: usize) -> Vec<String> {
         let (listen, data) = (self.node_addresses[id - 1].to_string(), self.node_data(id));
-        let groups = GROUPS.to_string();
+        let groups = self.groups.to_string();
         let args = ["node", "--listen", &listen, "--data", text(&data), "--groups", &groups, "--id"];
         let mut args: Vec<String> = args.map(str::to_owned).into();
         args.push(id.to_string());
@@ -637,7 +661,7 @@ impl Cluster {
         eventually("all groups are led", || {
             let status = self.status();
             let led = |group| status.iter().any(|node| group_on(node, group).is_some_and(|g| g["leader"] != 0));
-            let targets = (0..=GROUPS).map(|group| {
+            let targets = (0..=self.groups).map(|group| {
                 let applied = status.iter().filter_map(|node| applied_in(node, group)).max();
                 applied.filter(|_| led(group))
             });

@@ -46,6 +46,10 @@ pub struct DraftInput {
     pub prices: Option<Prices<MoneyInput>>,
     #[serde(default)]
     pub sale: SaleInput,
+    /// How many people are expected at the opening. From 10,000 on, the showtime gets a group of the cluster for itself.
+    pub expected_buyers: Option<u64>,
+    /// Whether it gets a group for itself, whatever `expectedBuyers` says. At most half of all groups are given away.
+    pub own_group: Option<bool>,
 }
 
 fn prices<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Prices<MoneyInput>>, D::Error> {
@@ -110,6 +114,10 @@ pub struct DraftBody {
     pub changed_at: Time,
     /// Counts the changes. The same number as in the `ETag`.
     pub version: u64,
+    /// How many people are expected at the opening.
+    pub expected_buyers: Option<u64>,
+    /// Whether it is to get a group for itself. Then its showtime may get another id and group when it is published.
+    pub own_group: bool,
     /// The group of the cluster that will sell it.
     pub group: u32,
 }

@@ -31,6 +31,10 @@ pub struct ShowtimeInput {
     #[serde(default)]
     #[schema(max_items = 100)]
     pub replaces: Vec<String>,
+    /// How many people are expected at the opening. From 10,000 on, the showtime gets a group of the cluster for itself.
+    pub expected_buyers: Option<u64>,
+    /// Whether it gets a group for itself, whatever `expectedBuyers` says. At most half of all groups are given away.
+    pub own_group: Option<bool>,
     /// With `true` it is only planned, and the body is that of a draft.
     // The gateway looks at it before it chooses the type of the body.
 
@@ -82,4 +86,27 @@ pub struct ShowtimeBody {
     pub moved: Option<MovedBody>,
     /// Set if it was called off.
     pub cancellation: Option<CancellationBody>,
+}
+
+/// The body of `POST /showtimes/{id}/group`.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct OwnGroupInput {
+    /// Whether the showtime is to have a group for itself.
+    pub own: bool,
+}
+
+/// The group of the cluster that sells a showtime.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct OwnGroupBody {
+    /// Another than before, if the showtime was moved.
+    pub showtime_id: String,
+    pub group: u32,
+    /// Whether new showtimes go to other groups.
+    pub own: bool,
+    /// Until when they do: a week after the opening, or until the show begins.
+    pub until: Option<Time>,
+    /// Other showtimes of the group that have not begun, and drafts.
+    pub others: u64,
 }

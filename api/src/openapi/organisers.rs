@@ -13,7 +13,7 @@ use crate::bodies::orders::{OrderBody, OrderChange, OrderList, RefundInput, Refu
 use crate::bodies::preview::Preview;
 use crate::bodies::reports::{FiguresBody, FiguresList, GuestList, SaleReport, SalesBody};
 use crate::bodies::sale::{SaleBody, SaleInput};
-use crate::bodies::showtimes::{MadeShowtime, ShowtimeBody, ShowtimeInput};
+use crate::bodies::showtimes::{MadeShowtime, OwnGroupBody, OwnGroupInput, ShowtimeBody, ShowtimeInput};
 use crate::bodies::venues::{MadeVenue, VenueInput, VenueList};
 use crate::code::Code;
 use crate::words::OrderStates;
@@ -150,6 +150,18 @@ fn showtimes() -> Vec<Call> {
             .takes::<CopyInput>(json!({"startsAt": "2027-03-20T19:30:00Z"}))
             .gives::<MadeShowtime>(201, "The draft")
             .refuses(SALE),
+        call("getOwnGroup", "GET /showtimes/{showtime}/group", "Tells whether a showtime has a group of the cluster for itself.")
+            .gives::<OwnGroupBody>(200, "Its group"),
+        call("chooseOwnGroup", "POST /showtimes/{showtime}/group", "Gives a showtime a group for itself, or takes that back.")
+            .about(
+                "If another group is emptier, the showtime moves there and gets a new id: its old page leads to the new one, and \
+                 access codes have to be made anew. It moves only while nobody has joined its line, or holds or has ordered a seat. \
+                 If the answer is lost, repeat the call with the same key: until then its sale may be closed.",
+            )
+            .takes_key()
+            .takes::<OwnGroupInput>(json!({"own": true}))
+            .gives::<OwnGroupBody>(200, "Its group")
+            .refuses(&[Code::CannotMove, Code::Replaced]),
         call("changeSale", "PATCH /showtimes/{showtime}/sale", "Changes any part of how a showtime is sold.")
             .takes_key()
             .takes_if_match()

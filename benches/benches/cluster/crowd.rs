@@ -13,7 +13,7 @@ use tokio::time::{Instant, sleep, sleep_until};
 /// The connections of a proxy to each gateway.
 const CONNECTIONS: usize = 2_048;
 /// What a browser says of a request from one of our pages.
-const FROM_A_PAGE: &str = "sec-fetch-site: same-origin\r\naccept-encoding: gzip\r\n";
+pub(crate) const FROM_A_PAGE: &str = "sec-fetch-site: same-origin\r\naccept-encoding: gzip\r\n";
 
 /// The way to the gateways, and what happened on it.
 pub(crate) struct Crowd {

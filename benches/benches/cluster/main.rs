@@ -19,6 +19,7 @@ mod places;
 mod processes;
 mod profile;
 mod relay;
+mod scale;
 mod searches;
 mod streams;
 
@@ -65,6 +66,8 @@ enum What {
     Night(night::Sizes),
     /// Memory and time at ten times the usual size.
     Growth(growth::Sizes),
+    /// The processor time of a hold, a join and a status with more and more nodes.
+    Scale(scale::Sizes),
     /// What a relay costs a sale, while its receivers have troubles.
     Relay(relay::Sizes),
     /// Serves as the bare axum of `peers`.
@@ -108,6 +111,7 @@ async fn main() {
             What::Opening(sizes) => opening::run(&sizes).await,
             What::Night(sizes) => night::run(&sizes).await,
             What::Growth(sizes) => growth::run(&sizes).await,
+            What::Scale(sizes) => scale::run(&sizes).await,
             What::Relay(sizes) => relay::run(&sizes).await,
             What::Bare { address } => peers::bare::serve(address).await,
         }

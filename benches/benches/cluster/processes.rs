@@ -1,4 +1,4 @@
-//! Three nodes as processes of their own, as in production, on the disk that holds the build.
+//! Nodes as processes of their own, as in production, on the disk that holds the build.
 
 use std::fs;
 use std::io::{self, Read, Write};
@@ -15,7 +15,7 @@ use vestibule_raft::seams::TcpConnector;
 
 /// How long anything may take that is waited for.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(120);
-/// Nodes of a cluster.
+/// Nodes of the usual cluster, and voters of a group.
 pub(crate) const NODES: usize = 3;
 
 /// A directory on the disk that holds the build, since `/tmp` is memory on some machines.
@@ -68,7 +68,7 @@ pub(crate) struct Nodes {
 
 impl Drop for Nodes {
     fn drop(&mut self) {
-        for id in 1..=NODES {
+        for id in 1..=self.processes.len() {
             self.kill(id);
         }
     }
@@ -87,17 +87,22 @@ impl Nodes {
 
     /// The same with more options for `cargo build`.
     pub(crate) fn built_with(groups: u32, options: &[&str]) -> Self {
+        Self::many(NODES, groups, options)
+    }
+
+    /// The same with so many nodes.
+    pub(crate) fn many(count: usize, groups: u32, options: &[&str]) -> Self {
         let root = directory();
         let binary = build(root.path(), options);
         let held: Vec<TcpListener> =
-            (0..2 * NODES).map(|_| TcpListener::bind("127.0.0.1:0").expect("loopback has free ports")).collect();
+            (0..2 * count).map(|_| TcpListener::bind("127.0.0.1:0").expect("loopback has free ports")).collect();
         let mut addresses: Vec<SocketAddr> =
             held.iter().map(|listener| listener.local_addr().expect("it is bound")).collect();
         drop(held);
-        let metrics = addresses.split_off(NODES);
-        let processes = (0..NODES).map(|_| None).collect();
+        let metrics = addresses.split_off(count);
+        let processes = (0..count).map(|_| None).collect();
         let mut nodes = Self { binary, addresses, metrics, groups, processes, root };
-        for id in 1..=NODES {
+        for id in 1..=count {
             nodes.run(id);
         }
         nodes
@@ -168,7 +173,7 @@ impl Nodes {
         }
     }
 
-    /// Waits until every node that runs has all groups, each of them with a leader and nothing left to apply.
+    /// Waits until every node that runs has its groups, each of them with a leader and nothing left to apply.
     pub(crate) async fn settle(&self, client: &GrpcCluster) {
         self.wait(client, 0).await;
     }
@@ -195,7 +200,8 @@ impl Nodes {
                             && group.last_log_index <= group.applied_index + lag_max
                             && lags.max().unwrap_or(0) <= lag_max
                     };
-                    status.groups.len() > self.groups as usize && status.groups.iter().all(is_settled)
+                    status.groups.len() > self.groups as usize * NODES / self.processes.len()
+                        && status.groups.iter().all(is_settled)
                 });
             }
             if settled {

@@ -4,7 +4,8 @@ use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{
     Client, Draft, DraftChange, Error, IdempotencyKey, List, MadeShowtime, NewShowtime, NewShowtimeAnswer,
-    OtherShowtimes, Publication, Sale, SaleChange, SaleSettings, Showtime, ShowtimeId, ShowtimeRequest, Token,
+    OtherShowtimes, OwnGroup, Publication, Sale, SaleChange, SaleSettings, Showtime, ShowtimeId, ShowtimeRequest,
+    Token,
 };
 use http::Method;
 use serde::Serialize;
@@ -144,5 +145,23 @@ impl<C: Connector> Client<C> {
         }
         let path = segments!["showtimes", showtime, "copy"];
         self.ask(Call::post(path).token(token).key(key).json(&Body { starts_at })).await
+    }
+
+    /// Whether a showtime has a group of the cluster for itself.
+    pub async fn own_group(&self, token: &Token, showtime: &ShowtimeId) -> Result<OwnGroup, Error> {
+        self.ask(Call::get(segments!["showtimes", showtime, "group"]).token(token)).await
+    }
+
+    /// Gives a showtime a group for itself, or takes that back. If it moves for that, it gets a new id. One that buyers
+    /// have come to does not move (`cannot_move`).
+    pub async fn choose_own_group(
+        &self,
+        token: &Token,
+        showtime: &ShowtimeId,
+        own: bool,
+        key: &IdempotencyKey,
+    ) -> Result<OwnGroup, Error> {
+        let body = serde_json::json!({ "own": own });
+        self.ask(Call::post(segments!["showtimes", showtime, "group"]).token(token).key(key).json(&body)).await
     }
 }

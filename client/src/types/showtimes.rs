@@ -72,6 +72,12 @@ pub struct ShowtimeRequest {
     /// Showtimes that this one replaces: their sales end, and what they have sold stays valid.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub replaces: Vec<ShowtimeId>,
+    /// How many people are expected at the opening. From 10,000 on, the showtime gets a group of the cluster for itself.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub expected_buyers: Option<u64>,
+    /// Whether it gets a group for itself, whatever `expected_buyers` says.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub own_group: Option<bool>,
 }
 
 impl ShowtimeRequest {
@@ -82,7 +88,17 @@ impl ShowtimeRequest {
         starts_at: OffsetDateTime,
         prices: BTreeMap<String, Money>,
     ) -> Self {
-        Self { event_id, venue_id, starts_at, prices, sale: None, alongside: None, replaces: Vec::new() }
+        Self {
+            event_id,
+            venue_id,
+            starts_at,
+            prices,
+            sale: None,
+            alongside: None,
+            replaces: Vec::new(),
+            expected_buyers: None,
+            own_group: None,
+        }
     }
 }
 
@@ -157,6 +173,12 @@ pub struct DraftChange {
     /// The settings of its sale.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sale: Option<SaleChange>,
+    /// How many people are expected at the opening. From 10,000 on, the showtime gets a group of the cluster for itself.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub expected_buyers: Option<u64>,
+    /// Whether it gets a group for itself, whatever `expected_buyers` says.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub own_group: Option<bool>,
 }
 
 /// A showtime that is only planned.
@@ -195,8 +217,31 @@ pub struct Draft {
     pub changed_at: OffsetDateTime,
     /// Counts its changes.
     pub version: u64,
+    /// How many people are expected at the opening.
+    pub expected_buyers: Option<u64>,
+    /// Whether it is to get a group for itself. Then it may get another id and group when it is published.
+    #[serde(default)]
+    pub own_group: bool,
     /// The group that will sell it.
     pub group: u32,
+}
+
+/// The group of the cluster that sells a showtime.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct OwnGroup {
+    /// The id of the showtime: another than before, if it was moved.
+    pub showtime_id: ShowtimeId,
+    /// The number of the group.
+    pub group: u32,
+    /// Whether new showtimes go to other groups.
+    pub own: bool,
+    /// Until when they do.
+    #[serde(default, with = "time::serde::rfc3339::option")]
+    pub until: Option<OffsetDateTime>,
+    /// Other showtimes of the group that have not begun, and drafts.
+    pub others: u64,
 }
 
 /// A member that a draft still needs.

@@ -45,6 +45,14 @@ impl ClusterCalls {
         Ok(if let Some(DirectoryAnswer::Showtimes(found)) = answer.await? { found } else { Vec::new() })
     }
 
+    /// With how many others a showtime shares its group. `None` if there is no such showtime, and from a node that is too
+    /// old to tell.
+    pub async fn company(&self, id: ShowtimeId) -> Result<Option<vestibule_engine::Company>, CallError> {
+        let query = DirectoryQuery::Company(id);
+        let answer = self.ask_newer::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable).await?;
+        Ok(if let Some(DirectoryAnswer::Company(company)) = answer { company } else { None })
+    }
+
     /// Which showtimes one has replaced, and which has replaced it. A node of an older version does not know the query:
     /// then none was.
     pub async fn succession(&self, id: ShowtimeId) -> Result<(Vec<ShowtimeId>, Option<ShowtimeId>), CallError> {

@@ -1,9 +1,10 @@
 //! The commands of the directory.
 
 use crate::{
-    AcknowledgeEvents, ChangeProfile, DropDraft, EventId, GroupId, Growth, Money, MoveShowtime, Needs, NodeNumber,
-    NodeState, OrganisationId, PublishDraft, PutDraft, PutSetting, RaiseLevel, RegisterSink, RemoveSink, Role, Sale,
-    ScheduleAccessible, ScheduleOverlapping, SeatMap, SetLimits, ShowtimeId, Timestamp, UserId, VenueId,
+    AcknowledgeEvents, ChangeProfile, DropDraft, EventId, GroupId, Growth, KeepGroup, Money, MoveShowtime, Needs,
+    NodeNumber, NodeState, OrganisationId, PlanGroups, PublishDraft, PutDraft, PutSetting, RaiseLevel, RegisterSink,
+    RemoveSink, Role, Sale, ScheduleAccessible, ScheduleOverlapping, SeatMap, SetLimits, ShowtimeId, Timestamp, UserId,
+    VenueId,
 };
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -89,6 +90,10 @@ pub enum DirectoryCommand {
     ChangeProfile(ChangeProfile),
     /// See [`PutSetting`].
     PutSetting(PutSetting),
+    /// See [`PlanGroups`].
+    PlanGroups(PlanGroups),
+    /// See [`KeepGroup`].
+    KeepGroup(KeepGroup),
 }
 
 impl DirectoryCommand {
@@ -96,6 +101,7 @@ impl DirectoryCommand {
     pub fn is_for_operators(&self) -> bool {
         match self {
             Self::SetGroups(_)
+            | Self::PlanGroups(_)
             | Self::RegisterNode(_)
             | Self::SetNodeState(_)
             | Self::SetPlacement(_)
@@ -133,7 +139,8 @@ impl DirectoryCommand {
             | Self::ScheduleOverlapping(_)
             | Self::MoveShowtime(_)
             | Self::ChangeProfile(_)
-            | Self::PutSetting(_) => false,
+            | Self::PutSetting(_)
+            | Self::KeepGroup(_) => false,
         }
     }
 
@@ -170,15 +177,19 @@ impl DirectoryCommand {
             | Self::PublishDraft(_)
             | Self::DropDraft(_)
             | Self::ScheduleAccessible(_) => Needs::level(2),
-            Self::ScheduleOverlapping(_) | Self::MoveShowtime(_) | Self::ChangeProfile(_) | Self::PutSetting(_) => {
-                Needs::level(3)
-            }
+            Self::ScheduleOverlapping(_)
+            | Self::MoveShowtime(_)
+            | Self::ChangeProfile(_)
+            | Self::PutSetting(_)
+            | Self::PlanGroups(_)
+            | Self::KeepGroup(_) => Needs::level(3),
             _ => Needs::level(1),
         }
     }
 }
 
-/// Sets the number of shard groups. They are numbered 1 to `count`, and the number never shrinks.
+/// Sets the number of shard groups. They are numbered 1 to `count`, and the number never shrinks. They get showtimes at
+/// once, so a running cluster grows by [`PlanGroups`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SetGroups {
     /// The count that the caller read, 0 at first. It only grows, so it serves as the version. `None` skips the check.
@@ -333,8 +344,8 @@ pub struct DeleteEvent {
 }
 
 /// Schedules a showtime. The directory gives it an id and a group: of the groups that have had fewer than
-/// 10,000 showtimes, the one with the fewest that are not archived. The showtime is then created in that
-/// group and activated here.
+/// 10,000 showtimes, the one with the fewest that are not archived. Groups that are kept or left free for hot sales come
+/// last. The showtime is then created in that group and activated here.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ScheduleShowtime {
     /// The user who sends the command.

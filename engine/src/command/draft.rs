@@ -103,6 +103,9 @@ pub struct ScheduleOverlapping {
     pub original: Option<ShowtimeId>,
     /// See [`ScheduleAccessible::hours`].
     pub hours: Option<u32>,
+    /// Whether each is to have a group for itself. It gets the one with the fewest shows to come, which is then
+    /// [kept](crate::KeepGroup) for it. A draft that is in another group gets another id for that.
+    pub is_hot: bool,
     /// What is scheduled.
     pub planned: Planned,
 }

@@ -154,6 +154,8 @@ pub enum ShardCommand {
     NoteMailBounce(NoteMailBounce),
     /// See [`AskErrand`].
     AskErrand(AskErrand),
+    /// See [`CloseUnused`].
+    CloseUnused(CloseUnused),
 }
 
 impl ShardCommand {
@@ -227,7 +229,8 @@ impl ShardCommand {
             | Self::WriteToHolders(_)
             | Self::ResendTickets(_)
             | Self::NoteMailBounce(_)
-            | Self::AskErrand(_) => false,
+            | Self::AskErrand(_)
+            | Self::CloseUnused(_) => false,
         }
     }
 
@@ -284,7 +287,8 @@ impl ShardCommand {
             | Self::WriteToHolders(_)
             | Self::ResendTickets(_)
             | Self::NoteMailBounce(_)
-            | Self::AskErrand(_) => Needs::level(3),
+            | Self::AskErrand(_)
+            | Self::CloseUnused(_) => Needs::level(3),
             _ => Needs::level(1),
         }
     }
@@ -368,6 +372,14 @@ pub struct ResumeQueue {
 /// Closes the line. From level 2 on, [`OpenQueue`] can open it again.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CloseQueue {
+    /// Which showtime.
+    pub showtime: ShowtimeId,
+}
+
+/// Closes a line that waits or is open, unless somebody has joined it, or holds or has ordered a seat. After that, the
+/// showtime can be made anew in another group, and no buyer loses anything.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CloseUnused {
     /// Which showtime.
     pub showtime: ShowtimeId,
 }

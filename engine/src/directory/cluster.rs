@@ -1,37 +1,18 @@
-//! `SetGroups`, `PutTokenKeys`, `RotateTokenKey`, `PutPassKeys`: what the whole cluster shares.
+//! `PutTokenKeys`, `RotateTokenKey`, `PutPassKeys`: the keys of the cluster.
 
 use super::rows::Dirty;
 use super::{Directory, check_version};
 use crate::group_state::{Events, check_text};
-use crate::{Event, Outcome, PutPassKeys, PutTokenKeys, Refusal, RotateTokenKey, SetGroups, TokenKey};
+use crate::{Event, Outcome, PutPassKeys, PutTokenKeys, Refusal, RotateTokenKey, TokenKey};
 use std::collections::BTreeSet;
 use std::collections::btree_map::Entry;
 
-/// The most shard groups.
-const GROUPS_MAX: u32 = 1_024;
 /// The most token keys, and the most pass keys of one command.
 const KEYS_MAX: usize = 16;
 /// The longest token key, in bytes.
 const KEY_LEN_MAX: usize = 8 << 10;
 
 impl Directory {
-    pub(super) fn set_groups(&mut self, ask: &SetGroups, events: &mut Events) -> Result<Outcome, Refusal> {
-        if !(1..=GROUPS_MAX).contains(&ask.count) {
-            return Err(Refusal::out_of_bounds("count", format!("{} is not between 1 and {GROUPS_MAX}", ask.count)));
-        }
-        if ask.count < self.group_count {
-            return Err(Refusal::out_of_bounds("count", format!("there are {} groups already", self.group_count)));
-        }
-        check_version(ask.expected_version, u64::from(self.group_count))?;
-
-        if ask.count > self.group_count {
-            self.group_count = ask.count;
-            self.dirty.insert(Dirty::Cluster);
-            events.push_group(Event::GroupsChanged { count: ask.count });
-        }
-        Ok(Outcome::Done)
-    }
-
     pub(super) fn put_token_keys(&mut self, ask: &PutTokenKeys, events: &mut Events) -> Result<Outcome, Refusal> {
         if self.keys.is_empty() {
             if !(1..=KEYS_MAX).contains(&ask.keys.len()) {

@@ -6,7 +6,7 @@
 //! ```
 //!
 //! A draft has the id of its future showtime from the beginning, and counts for that group. It is not a showtime yet:
-//! it is not created in its group, and only its organisation sees it.
+//! it is not created in its group, and only its organisation sees it. Only a hot one may get another id in the end.
 
 use super::event::check_details;
 use super::overlap::Named;
@@ -47,7 +47,7 @@ impl Directory {
         let draft = match known {
             Some(draft) => draft.showtime,
             None => {
-                let group = self.choose_groups(1)?[0];
+                let group = self.choose_groups(None, 1, false)?[0].group;
                 check_room("drafts", self.index.drafts_of(ask.organisation), self.state.bounds.drafts_max)?;
                 ShowtimeId::new(group, self.counters.showtime + 1)
             }
@@ -96,7 +96,7 @@ impl Directory {
         if new_event.is_some() {
             check_room("events", self.events.len(), self.state.bounds.events_max)?;
         }
-        let groups = self.choose_groups(ask.dates.len() - 1)?;
+        let groups = self.choose_groups(Some(ask.draft), ask.dates.len() - 1, named.is_hot)?;
 
         let event = draft.event.unwrap_or(EventId(self.counters.event + 1));
         let seat_map_version = venue.seat_map_version;
@@ -107,13 +107,15 @@ impl Directory {
         }
         self.remove_draft(ask.draft);
         self.dirty.insert(Dirty::Cluster);
-        let first = self.counters.showtime;
-        let ids = [ask.draft]
-            .into_iter()
-            .chain(groups.iter().zip(first + 1..).map(|(&group, id)| ShowtimeId::new(group, id)));
-        self.counters.showtime += groups.len() as u64;
         let mut showtimes = Vec::with_capacity(ask.dates.len());
-        for (showtime, date) in ids.zip(&ask.dates) {
+        for (number, (chosen, date)) in groups.into_iter().zip(&ask.dates).enumerate() {
+            let keeps_id = number == 0 && chosen.group == ask.draft.group();
+            self.counters.showtime += u64::from(!keeps_id);
+            let showtime = if keeps_id { ask.draft } else { ShowtimeId::new(chosen.group, self.counters.showtime) };
+            if number == 0 && !keeps_id {
+                self.renamed.insert(ask.draft, showtime);
+                self.dirty.insert(Dirty::Renamed(ask.draft));
+            }
             let record = ShowtimeRecord {
                 showtime,
                 organisation,
@@ -128,6 +130,7 @@ impl Directory {
                 version: 1,
             };
             self.put_showtime(record.clone());
+            self.keep_chosen(chosen, &record);
             events.push_group(Event::ShowtimeScheduled { showtime, event });
             showtimes.push(record);
         }

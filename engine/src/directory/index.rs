@@ -7,7 +7,7 @@ use crate::{
     VenueId,
 };
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::RangeInclusive;
+use std::ops::{Bound, RangeInclusive};
 use std::sync::OnceLock;
 
 /// Ids by what people ask for.
@@ -24,6 +24,8 @@ pub(super) struct Index {
     planned: BTreeSet<EventId>,
     pub(super) provisioning: BTreeSet<ShowtimeId>,
     loads: BTreeMap<GroupId, Load>,
+    /// The showtimes of each group that are not archived, by start.
+    of_groups: BTreeSet<(GroupId, Timestamp, ShowtimeId)>,
 }
 
 /// How many showtimes a group has.
@@ -60,6 +62,12 @@ impl Index {
 
     pub(super) fn load(&self, group: GroupId) -> Load {
         self.loads.get(&group).copied().unwrap_or_default()
+    }
+
+    /// How many showtimes of a group start after this time.
+    pub(super) fn starting_after(&self, group: GroupId, at: Timestamp) -> usize {
+        let last = |at| (group, at, ShowtimeId(u64::MAX));
+        self.of_groups.range((Bound::Excluded(last(at)), Bound::Included(last(Timestamp(u64::MAX))))).count()
     }
 
     pub(super) fn has_showtimes(&self, event: EventId) -> bool {
@@ -111,6 +119,9 @@ impl Index {
         let load = self.loads.entry(id.group()).or_default();
         load.showtimes += 1;
         load.archived += usize::from(record.state == ShowtimeState::Archived);
+        if record.state != ShowtimeState::Archived {
+            self.of_groups.insert((id.group(), record.starts_at, id));
+        }
         if record.state == ShowtimeState::Provisioning {
             self.provisioning.insert(id);
         }
@@ -124,6 +135,7 @@ impl Index {
         load.showtimes -= 1;
         load.archived -= usize::from(record.state == ShowtimeState::Archived);
         self.provisioning.remove(&id);
+        self.of_groups.remove(&(id.group(), record.starts_at, id));
         self.plan(record.event);
     }
 

@@ -1,8 +1,8 @@
 //! The state machine of group 0: organisations, venues, events, and which group holds which showtime.
 //!
 //! One file per kind of thing: [`organisation`], [`venue`], [`event`], [`draft`], [`showtime`], [`overlap`] (several at
-//! one time), [`accessible`], [`amend`] (moves and profiles), [`settings`], [`user`], [`sign_in`], [`node`] (nodes and placement), [`cluster`] (groups and token
-//! keys), [`refound`] (after a restore). What queries look up without a search is in [`index`].
+//! one time), [`accessible`], [`amend`] (moves and profiles), [`settings`], [`user`], [`sign_in`], [`node`] (nodes and placement), [`groups`],
+//! [`cluster`] (keys), [`refound`] (after a restore). What queries look up without a search is in [`index`].
 
 mod accessible;
 mod amend;
@@ -10,6 +10,7 @@ mod catalogue;
 mod cluster;
 mod draft;
 mod event;
+mod groups;
 mod index;
 #[cfg(any(test, feature = "model"))]
 pub(crate) mod model;
@@ -51,6 +52,12 @@ pub struct Directory {
     state: GroupState,
     /// How many shard groups there are: 1 to this.
     group_count: u32,
+    /// How many there are to be, if more.
+    groups_planned: Option<u32>,
+    /// For which showtime each group was kept last.
+    kept: BTreeMap<GroupId, crate::KeptGroup>,
+    /// The showtimes of drafts that went to another group.
+    renamed: BTreeMap<ShowtimeId, ShowtimeId>,
     keys: Vec<TokenKey>,
     /// 0 before the first keys, one more at every change of them.
     keys_version: u64,
@@ -153,6 +160,9 @@ impl Directory {
         Self {
             state: GroupState::new(group, bounds),
             group_count: 0,
+            groups_planned: None,
+            kept: BTreeMap::new(),
+            renamed: BTreeMap::new(),
             keys: Vec::new(),
             keys_version: 0,
             pass_keys: BTreeMap::new(),
@@ -248,6 +258,8 @@ impl Directory {
             DirectoryCommand::MoveShowtime(ask) => self.move_showtime(ask, events),
             DirectoryCommand::ChangeProfile(ask) => self.change_profile(ask),
             DirectoryCommand::PutSetting(ask) => self.put_setting(ask),
+            DirectoryCommand::PlanGroups(ask) => self.plan_groups(ask),
+            DirectoryCommand::KeepGroup(ask) => self.keep_group(ask),
         }
     }
 }
@@ -294,6 +306,15 @@ impl StateMachine for Directory {
 
     fn next_due(&self) -> Option<Timestamp> {
         None
+    }
+
+    fn has_expired(&self, at: Timestamp) -> bool {
+        self.state.has_expired(at)
+    }
+
+    fn tidy(&mut self, _before: Timestamp) -> bool {
+        self.state.ledger.shrink();
+        false
     }
 
     fn now(&self) -> Timestamp {

@@ -91,7 +91,7 @@ impl Directory {
         if !voters.iter().all(|voter| self.nodes.contains_key(voter)) {
             return Err(Refusal::NoSuchNode);
         }
-        if ask.group.0 > self.group_count {
+        if ask.group.0 > self.last_group() {
             return Err(Refusal::NoSuchGroup);
         }
         if voters.iter().any(|voter| self.nodes[voter].state != NodeState::Active) {

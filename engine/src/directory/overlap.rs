@@ -32,6 +32,8 @@ const NAMED_MAX: usize = 1_000;
 pub(super) struct Named<'a> {
     /// Whether all that overlap have to be named.
     is_strict: bool,
+    /// Whether the new ones are to have groups for themselves.
+    pub(super) is_hot: bool,
     beside: &'a [ShowtimeId],
     replaced: &'a [ShowtimeId],
 }
@@ -103,7 +105,8 @@ impl Directory {
                 return Err(Refusal::out_of_bounds(field, format!("{} are more than {NAMED_MAX}", named.len())));
             }
         }
-        let named = Named { is_strict: ask.names_all, beside: &ask.beside, replaced: &ask.replaced };
+        let named =
+            Named { is_strict: ask.names_all, is_hot: ask.is_hot, beside: &ask.beside, replaced: &ask.replaced };
         let layout = |record: &ShowtimeRecord| (record.venue, record.seat_map_version);
         let original = ask.original.and_then(|id| Some((id, layout(self.showtimes.get(&id)?))));
         let outcome = self.schedule_planned(&ask.planned, named, events)?;

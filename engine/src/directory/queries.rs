@@ -75,12 +75,14 @@ impl Directory {
             DirectoryQuery::Succession(id) => DirectoryAnswer::Succession {
                 replaced: self.replaced_by(*id),
                 original: self.originals.get(id).copied(),
-                successor: self.successors.get(id).copied(),
+                successor: self.successors.get(id).or(self.renamed.get(id)).copied(),
             },
             DirectoryQuery::Settings(id) => {
                 DirectoryAnswer::Settings(self.settings.get(id).cloned().unwrap_or_default())
             }
             &DirectoryQuery::Starts { from, after } => DirectoryAnswer::Starts(self.starts(from, after)),
+            DirectoryQuery::GroupPlan => DirectoryAnswer::GroupPlan(self.group_plan()),
+            DirectoryQuery::Company(id) => DirectoryAnswer::Company(self.company(*id)),
             DirectoryQuery::Level => DirectoryAnswer::Level(self.state.level()),
             DirectoryQuery::Billing(id) => DirectoryAnswer::Billing(self.billing(*id).map(Box::new)),
             DirectoryQuery::Profiles(wanted) => {

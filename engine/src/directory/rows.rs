@@ -50,6 +50,12 @@ const TABLE_MOVES: u8 = 0x1f;
 const TABLE_PROFILES: [u8; 3] = [0x20, 0x21, 0x22];
 /// The settings of each organisation.
 const TABLE_SETTINGS: u8 = 0x23;
+/// How many groups there are to be: one row, while it is more than there are.
+const TABLE_GROUPS_PLANNED: u8 = 0x24;
+/// For which showtime a group is kept.
+const TABLE_KEPT: u8 = 0x25;
+/// The showtimes of drafts that went to another group.
+const TABLE_RENAMED: u8 = 0x26;
 
 /// Bytes of one piece of a layout.
 const PIECE_LEN: usize = 32 << 10;
@@ -76,6 +82,9 @@ pub(super) enum Dirty {
     Move(ShowtimeId),
     Profile(ProfileOf),
     Settings(OrganisationId),
+    GroupsPlanned,
+    Kept(GroupId),
+    Renamed(ShowtimeId),
 }
 
 /// A venue as it is stored: its layouts have rows of their own.
@@ -225,6 +234,9 @@ impl Directory {
             Dirty::Original(id) => put_or_remove(TABLE_ORIGINALS, id.0, self.originals.get(&id), rows),
             Dirty::Move(id) => put_or_remove(TABLE_MOVES, id.0, self.moves.get(&id), rows),
             Dirty::Settings(id) => put_or_remove(TABLE_SETTINGS, id.0, self.settings.get(&id), rows),
+            Dirty::GroupsPlanned => put_or_remove(TABLE_GROUPS_PLANNED, 0, self.groups_planned.as_ref(), rows),
+            Dirty::Kept(id) => put_or_remove(TABLE_KEPT, u64::from(id.0), self.kept.get(&id), rows),
+            Dirty::Renamed(id) => put_or_remove(TABLE_RENAMED, id.0, self.renamed.get(&id), rows),
             Dirty::Profile(of) => {
                 let (table, id) = match of {
                     ProfileOf::Organisation(id) => (TABLE_PROFILES[0], id.0),
@@ -266,6 +278,9 @@ impl Directory {
         self.moves.keys().for_each(|&id| self.write_row(Dirty::Move(id), rows));
         self.profiles.keys().for_each(|&of| self.write_row(Dirty::Profile(of), rows));
         self.settings.keys().for_each(|&id| self.write_row(Dirty::Settings(id), rows));
+        self.write_row(Dirty::GroupsPlanned, rows);
+        self.kept.keys().for_each(|&id| self.write_row(Dirty::Kept(id), rows));
+        self.renamed.keys().for_each(|&id| self.write_row(Dirty::Renamed(id), rows));
     }
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
@@ -365,6 +380,19 @@ impl Directory {
                 let [id] = row.key_parts()?;
                 self.settings.insert(OrganisationId(id), row.decode()?);
             }
+            TABLE_GROUPS_PLANNED => {
+                let [0] = row.key_parts()? else { return Err(row.corrupt("there is only one plan")) };
+                self.groups_planned = Some(row.decode()?);
+            }
+            TABLE_KEPT => {
+                let [id] = row.key_parts()?;
+                let id = u32::try_from(id).map_err(|_| row.corrupt("an impossible group"))?;
+                self.kept.insert(GroupId(id), row.decode()?);
+            }
+            TABLE_RENAMED => {
+                let [id] = row.key_parts()?;
+                self.renamed.insert(ShowtimeId(id), row.decode()?);
+            }
             TABLE_MOVES => {
                 let [id] = row.key_parts()?;
                 self.moves.insert(ShowtimeId(id), row.decode()?);
@@ -387,6 +415,7 @@ impl Directory {
     /// Checks every invariant: whatever is referred to exists, has the right id, and is within the counters.
     pub(super) fn audit_all(&self) -> Result<(), String> {
         self.state.audit()?;
+        self.audit_groups()?;
         let fail = |what: String| Err(what);
         if self.keys.is_empty() != (self.keys_version == 0) {
             return fail("the keys are of another version".into());
@@ -543,7 +572,7 @@ impl Directory {
             let is_placed = |voter| self.nodes.get(voter).is_some_and(|node| node.state != NodeState::Removed);
             if placement.group != *id
                 || placement.version == 0
-                || id.0 > self.group_count
+                || id.0 > self.last_group()
                 || !placement.voters.iter().all(is_placed)
             {
                 return fail(format!("{id} is placed where it cannot be"));

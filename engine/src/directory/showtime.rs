@@ -10,47 +10,11 @@ use super::{Directory, check_version};
 use crate::group_state::Events;
 use crate::shard::{check_each_price, check_prices};
 use crate::{
-    ActivateShowtime, ArchiveShowtime, Event, GroupId, GroupRecord, Outcome, Refusal, ScheduleShowtime, ShowtimeId,
-    ShowtimeRecord, ShowtimeState,
+    ActivateShowtime, ArchiveShowtime, Event, Outcome, Refusal, ScheduleShowtime, ShowtimeId, ShowtimeRecord,
+    ShowtimeState,
 };
 
 impl Directory {
-    /// The shard groups and how many showtimes each has, archived ones not counted.
-    pub(super) fn group_records(&self) -> Vec<GroupRecord> {
-        let record = |group| {
-            let load = self.index.load(group);
-            GroupRecord { group, showtimes: (load.showtimes - load.archived) as u64 }
-        };
-        (1..=self.group_count).map(GroupId).map(record).collect()
-    }
-
-    /// Chooses groups for more showtimes. Each goes to the group with the fewest showtimes and drafts.
-    pub(super) fn choose_groups(&self, count: usize) -> Result<Vec<GroupId>, Refusal> {
-        let mut groups = self.group_records();
-        if groups.is_empty() {
-            return Err(Refusal::NoGroups);
-        }
-        if self.showtimes.len() + self.drafts.len() + count > self.state.bounds.showtimes_max {
-            return Err(Refusal::AtCapacity { what: "showtimes".into() });
-        }
-        // Archived showtimes stay in their group, and count for the most that it can have.
-        let mut ever = Vec::with_capacity(groups.len());
-        for record in &mut groups {
-            let load = self.index.load(record.group);
-            ever.push(load.showtimes + load.drafts);
-            record.showtimes += load.drafts as u64;
-        }
-        let mut choose = || {
-            let free = (0..groups.len()).filter(|&index| ever[index] < self.state.bounds.group_showtimes_max);
-            let index = free.min_by_key(|&index| (groups[index].showtimes, index));
-            let index = index.ok_or(Refusal::AtCapacity { what: "showtimes of all groups".into() })?;
-            ever[index] += 1;
-            groups[index].showtimes += 1;
-            Ok(groups[index].group)
-        };
-        (0..count).map(|_| choose()).collect()
-    }
-
     pub(super) fn schedule_showtime(
         &mut self,
         ask: &ScheduleShowtime,
@@ -67,10 +31,10 @@ impl Directory {
         check_prices(&venue.map, &ask.prices)?;
         check_version(ask.seat_map_version.map(u64::from), u64::from(venue.seat_map_version))?;
         self.check_is_free(venue, Some(ask.event), &[ask.starts_at], named)?;
-        let group = self.choose_groups(1)?[0];
+        let chosen = self.choose_groups(None, 1, named.is_hot)?[0];
 
         self.counters.showtime += 1;
-        let showtime = ShowtimeId::new(group, self.counters.showtime);
+        let showtime = ShowtimeId::new(chosen.group, self.counters.showtime);
         let record = ShowtimeRecord {
             showtime,
             organisation: event.organisation,
@@ -85,6 +49,7 @@ impl Directory {
             version: 1,
         };
         self.put_showtime(record.clone());
+        self.keep_chosen(chosen, &record);
         self.dirty.insert(Dirty::Cluster);
         events.push_group(Event::ShowtimeScheduled { showtime, event: ask.event });
         Ok(Outcome::ShowtimeStored { showtime: Box::new(record) })

@@ -10,6 +10,7 @@ mod drafts;
 mod equal;
 mod golden;
 mod group;
+mod groups;
 mod growth;
 mod looks;
 mod overlap;

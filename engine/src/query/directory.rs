@@ -97,6 +97,10 @@ pub enum DirectoryQuery {
         /// Only after this one: where the last page ended.
         after: Option<ShowtimeId>,
     },
+    /// How many groups there are to be, and which are kept: [`DirectoryAnswer::GroupPlan`].
+    GroupPlan,
+    /// With how many others a showtime shares its group: [`DirectoryAnswer::Company`].
+    Company(ShowtimeId),
 }
 
 /// Which events are wanted. All conditions must hold. Texts are compared without case, accents and spaces around.
@@ -177,7 +181,7 @@ pub enum DirectoryAnswer {
     Succession {
         /// Those whose place it took, in order of id.
         replaced: Vec<ShowtimeId>,
-        /// The one that took its place.
+        /// The one that took its place. Of a draft: its showtime, if that got another id.
         successor: Option<ShowtimeId>,
         /// The one of which it is a copy, while it is provisioning.
         original: Option<ShowtimeId>,
@@ -195,6 +199,41 @@ pub enum DirectoryAnswer {
     Settings(BTreeMap<String, crate::Setting>),
     /// To [`DirectoryQuery::Starts`].
     Starts(crate::Starts),
+    /// To [`DirectoryQuery::GroupPlan`].
+    GroupPlan(GroupPlan),
+    /// To [`DirectoryQuery::Company`].
+    Company(Option<Company>),
+}
+
+/// The shard groups of a cluster.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct GroupPlan {
+    /// How many get showtimes.
+    pub count: u32,
+    /// How many there are to be: more than `count` while some are being formed.
+    pub planned: u32,
+    /// Those that are kept for one showtime, as of the directory's last command.
+    pub kept: BTreeMap<GroupId, KeptGroup>,
+}
+
+/// For which showtime a group is kept, and until when.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KeptGroup {
+    /// Which showtime.
+    pub showtime: ShowtimeId,
+    /// Until when.
+    pub until: Timestamp,
+}
+
+/// What a showtime shares its group with.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Company {
+    /// Other showtimes of the group that have not begun, and drafts.
+    pub others: u64,
+    /// The same of the group that a hot showtime would get now; `None` if no more can be kept.
+    pub elsewhere: Option<u64>,
+    /// For which showtime the group is kept, if for any.
+    pub kept: Option<KeptGroup>,
 }
 
 /// A part of the catalogue for a gateway that keeps a copy.

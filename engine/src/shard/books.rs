@@ -49,7 +49,7 @@ impl Shard {
                 break;
             }
             let Some(order) = self.orders.get(counter) else { continue };
-            let is_theirs = |house| self.showtimes[&order.showtime].organisation() == house;
+            let is_theirs = |house| self.showtimes.is_of_house(order.showtime, house);
             let has_payment = filter.owed_by.is_none()
                 && self.under_way.get(counter).is_some()
                 && has_come(self.transactions.look_at(counter, Kind::Payment));
@@ -87,7 +87,7 @@ impl Shard {
                 return Look::More(Box::new(move |shard: &Self| shard.read_ledger(reading)));
             }
             (reading.looked, reading.before) = (reading.looked + 1, counter);
-            effort.spend(cost::READ);
+            effort.spend(self.orders.read_cost(counter));
             if reading.showtimes.contains(&order.showtime) {
                 let (lines, span) = (self.lines_of(order), reading.filter.from..reading.filter.until);
                 effort.spend(cost::COPY * lines.len());

@@ -108,7 +108,7 @@ impl Shard {
             }
             search.looked += 1;
             search.before = order.order.counter();
-            effort.spend(if search.text.is_some() { 2 * cost::READ } else { cost::READ });
+            effort.spend(self.orders.read_cost(search.before) * if search.text.is_some() { 2 } else { 1 });
             let is_found = search.showtimes.contains(&order.showtime)
                 && search.filter.state.is_none_or(|state| state == order.state)
                 && search.is_meant(order, self.names.get(order.order.counter()));
@@ -138,7 +138,7 @@ impl Shard {
             }
             if let Some(order) = self.orders.get(counter) {
                 add(&mut sums, showtime, order);
-                effort.spend(cost::READ + order.places.seats.len());
+                effort.spend(self.orders.read_cost(counter) + order.places.seats.len());
             }
         }
         Look::Answer(answer(Some(showtime), sums))

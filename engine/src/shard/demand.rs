@@ -80,7 +80,7 @@ impl Shard {
             let number = TicketNumber(count.tickets_counted + 1);
             if let Some(&counter) = showtime.orders.get(count.orders_counted) {
                 count.orders_counted += 1;
-                effort.spend(cost::READ);
+                effort.spend(self.orders.read_cost(counter));
                 if let Some(order) = self.orders.get(counter) {
                     count.add_sale(showtime, order);
                     if !has_line || order.ticket.is_none() {

@@ -17,7 +17,7 @@ pub(crate) struct LaidOut {
     pub(crate) layout: Arc<Layout>,
 }
 
-/// Derived. Nothing is removed, since no showtime is.
+/// Derived.
 #[derive(Debug, Default)]
 pub(crate) struct Layouts {
     known: BTreeMap<MapDigest, LaidOut>,
@@ -27,8 +27,7 @@ pub(crate) struct Layouts {
 impl Layouts {
     /// The copy of a map that has been checked.
     pub(crate) fn of(&mut self, map: &Arc<SeatMap>, rules: Rules) -> LaidOut {
-        let digest = Sha256::digest(codec::encode(&**map)).into();
-        self.known.get(&digest).cloned().unwrap_or_else(|| self.add(digest, Arc::clone(map), rules))
+        self.again(Sha256::digest(codec::encode(&**map)).into(), map, rules)
     }
 
     /// The copy of a stored map.
@@ -48,9 +47,14 @@ impl Layouts {
         self.known.entry(digest).or_insert(LaidOut { digest, map, layout }).clone()
     }
 
-    /// What was returned with this digest, as it is now.
-    pub(crate) fn get(&self, digest: &MapDigest) -> &LaidOut {
-        &self.known[digest]
+    /// The copy of a map that was returned with this digest, as it is now.
+    pub(crate) fn again(&mut self, digest: MapDigest, map: &Arc<SeatMap>, rules: Rules) -> LaidOut {
+        self.known.get(&digest).cloned().unwrap_or_else(|| self.add(digest, Arc::clone(map), rules))
+    }
+
+    /// Forgets the layouts of which all showtimes rest.
+    pub(crate) fn forget_unused(&mut self) {
+        self.known.retain(|_, known| Arc::strong_count(&known.layout) > 1);
     }
 
     /// Lays out all maps by other rules.

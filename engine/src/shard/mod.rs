@@ -3,6 +3,7 @@
 //! `commands` has one file per command. They work on [`showtime`] (settings and seat map), [`seating`] (packed pages of
 //! seats, and the search for the best ones), [`line`](mod@line) (the cursor and the tickets), [`hold`], [`order`], and
 //! [`deadlines`] (everything that falls due). [`post`] has who is to be told what, and [`relays`] how far those have come who tell it.
+//! [`tidying`] packs what is old.
 //!
 //! Before and after each command everything happens that is due, in order of time. So the result depends on the
 //! commands and their times alone, not on how they were cut into batches.
@@ -35,10 +36,12 @@ mod prices;
 mod queries;
 mod ranks;
 mod relays;
+mod resting;
 mod rows;
 pub(crate) mod seating;
 mod showtime;
 mod showtimes;
+mod tidying;
 mod transactions;
 mod waitlist;
 
@@ -110,6 +113,8 @@ pub struct Shard {
     offers_left: usize,
     /// Events of the current command.
     events: Events,
+    /// What is packed. It differs between replicas.
+    old: tidying::Old,
 }
 
 /// The counters of the ids made last.
@@ -135,7 +140,7 @@ impl Shard {
     pub(crate) fn with_bounds(group: GroupId, bounds: Bounds) -> Self {
         Self {
             state: GroupState::new(group, bounds),
-            showtimes: Showtimes::default(),
+            showtimes: Showtimes::new(bounds),
             layouts: Layouts::default(),
             holds: Table::default(),
             orders: Table::default(),
@@ -159,6 +164,7 @@ impl Shard {
             freed: BTreeSet::new(),
             offers_left: 0,
             events: Events::default(),
+            old: tidying::Old::default(),
         }
     }
 
@@ -200,7 +206,8 @@ impl Shard {
         }
         if rules != before {
             for id in self.showtimes.keys().copied().collect::<Vec<_>>() {
-                let layout = self.layouts.get(&self.showtimes[&id].map_digest).layout.clone();
+                let Showtime { map_digest, seat_map, .. } = &self.showtimes[&id];
+                let layout = self.layouts.again(*map_digest, seat_map, rules).layout;
                 let showtime = self.showtime_mut(id);
                 showtime.line.follow(rules);
                 showtime.line.measure_by_rules(now);
@@ -316,7 +323,7 @@ impl StateMachine for Shard {
     fn share_seat_maps(&mut self, share: ShareSeatMap) {
         self.layouts.share(share);
         for showtime in self.showtimes.unchanged_mut() {
-            showtime.seat_map = self.layouts.get(&showtime.map_digest).map.clone();
+            showtime.seat_map = self.layouts.again(showtime.map_digest, &showtime.seat_map, self.state.rules()).map;
         }
     }
 
@@ -338,6 +345,18 @@ impl StateMachine for Shard {
 
     fn next_due(&self) -> Option<Timestamp> {
         self.deadlines.first()
+    }
+
+    fn has_expired(&self, at: Timestamp) -> bool {
+        self.state.has_expired(at)
+    }
+
+    fn tidy(&mut self, before: Timestamp) -> bool {
+        self.tidy_once(before)
+    }
+
+    fn opening_near(&self, at: Timestamp) -> Option<Timestamp> {
+        self.showtimes.opening_near(at)
     }
 
     fn now(&self) -> Timestamp {

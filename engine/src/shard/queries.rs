@@ -9,7 +9,6 @@ use crate::{
     QueueState, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeView, TicketNumber, TicketState, TicketView,
     UserId,
 };
-use std::ops::Bound;
 
 /// The most orders of one showtime in an answer about a buyer.
 const ORDERS_OF_SHOWTIME_MAX: usize = 20;
@@ -166,26 +165,21 @@ impl Shard {
         }
     }
 
-    /// The showtimes after this one, in order.
-    fn showtimes_after(&self, after: Option<ShowtimeId>) -> impl Iterator<Item = &Showtime> {
-        let after = after.map_or(Bound::Unbounded, Bound::Excluded);
-        self.showtimes.range((after, Bound::Unbounded)).map(|(_, showtime)| showtime)
-    }
-
     /// The public randomness for draws of lines that have not opened yet. `planned` has that of the showtimes up to
     /// `after`.
     fn planned_beacons(&self, after: Option<ShowtimeId>, mut planned: Vec<PlannedBeacon>) -> Look<Self> {
         let mut effort = Effort::new(&self.state.bounds);
-        for showtime in self.showtimes_after(after) {
-            let is_ahead = matches!(showtime.line.head.state, QueueState::Scheduled | QueueState::Prequeue);
-            if let Some(plan) = showtime.sale().beacon.as_ref().filter(|_| is_ahead && showtime.lacks_beacon()) {
-                let opens_at = showtime.sale().opens_at;
-                planned.push(PlannedBeacon { showtime: showtime.id, opens_at, plan: plan.clone() });
+        // A showtime whose opening is ahead does not rest.
+        for (id, showtime, cost) in self.showtimes.after(after, None) {
+            if let Some(showtime) = showtime
+                && matches!(showtime.line.head.state, QueueState::Scheduled | QueueState::Prequeue)
+                && let Some(plan) = showtime.sale().beacon.as_ref().filter(|_| showtime.lacks_beacon())
+            {
+                planned.push(PlannedBeacon { showtime: id, opens_at: showtime.sale().opens_at, plan: plan.clone() });
             }
-            effort.spend(cost::READ);
+            effort.spend(cost);
             if effort.is_spent() {
-                let after = Some(showtime.id);
-                return Look::More(Box::new(move |shard: &Self| shard.planned_beacons(after, planned)));
+                return Look::More(Box::new(move |shard: &Self| shard.planned_beacons(Some(id), planned)));
             }
         }
         planned.sort_by_key(|beacon| (beacon.opens_at, beacon.showtime));
@@ -196,24 +190,28 @@ impl Shard {
     /// What a buyer has in all showtimes. `found` has that of the showtimes up to `after`.
     fn belongings(&self, user: UserId, after: Option<ShowtimeId>, mut found: Belongings) -> Look<Self> {
         let mut effort = Effort::new(&self.state.bounds);
-        for showtime in self.showtimes_after(after) {
-            let buyer = showtime.buyers.get(&user);
-            let ticket = showtime.line.ticket_of(user);
-            let is_there = ticket.is_some_and(|number| !showtime.line.standing(number).is_over());
-            if is_there || buyer.is_some_and(|buyer| buyer.holds.iter().next().is_some()) {
-                found.places.push(showtime.id);
-            }
-            let orders = buyer.map(|buyer| &*buyer.orders).unwrap_or_default();
-            let newest = &orders[orders.len().saturating_sub(ORDERS_OF_SHOWTIME_MAX)..];
-            let room = ORDERS_MAX - found.orders.len();
-            found.orders.extend(newest.iter().take(room).filter_map(|&order| self.order(order).ok().cloned()));
-            effort.spend(2 * cost::READ + newest.len() * cost::COPY);
+        for (id, showtime, cost) in self.showtimes.after(after, Some(user)) {
+            effort.spend(cost + showtime.map_or(0, |showtime| self.add_belongings(showtime, user, &mut found)));
             if effort.is_spent() {
-                let after = Some(showtime.id);
-                return Look::More(Box::new(move |shard: &Self| shard.belongings(user, after, found)));
+                return Look::More(Box::new(move |shard: &Self| shard.belongings(user, Some(id), found)));
             }
         }
         Look::Answer(ShardAnswer::Belongings(Box::new(found)))
+    }
+
+    /// Adds what a buyer has in one showtime, and returns the cost of that.
+    fn add_belongings(&self, showtime: &Showtime, user: UserId, found: &mut Belongings) -> usize {
+        let buyer = showtime.buyers.get(&user);
+        let ticket = showtime.line.ticket_of(user);
+        let is_there = ticket.is_some_and(|number| !showtime.line.standing(number).is_over());
+        if is_there || buyer.is_some_and(|buyer| buyer.holds.iter().next().is_some()) {
+            found.places.push(showtime.id);
+        }
+        let orders = buyer.map(|buyer| &*buyer.orders).unwrap_or_default();
+        let newest = &orders[orders.len().saturating_sub(ORDERS_OF_SHOWTIME_MAX)..];
+        let room = ORDERS_MAX - found.orders.len();
+        found.orders.extend(newest.iter().take(room).filter_map(|&order| self.order(order).ok().cloned()));
+        cost::READ + newest.len() * cost::COPY
     }
 
     fn holder(&self, id: HoldId) -> Option<Holder> {

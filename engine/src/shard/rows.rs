@@ -83,7 +83,7 @@ impl Shard {
         if self.counters != Counters::default() {
             rows.put(row_key(TABLE_COUNTERS, &[]), row_value(&self.counters));
         }
-        self.showtimes.values().for_each(|showtime| showtime.write_all(rows));
+        self.showtimes.write_all(rows);
         self.holds.write_all(TABLE_HOLDS, &[], rows);
         self.orders.write_all(TABLE_ORDERS, &[], rows);
         self.entries.write_all(TABLE_ENTRIES, &[], rows);
@@ -107,7 +107,7 @@ impl Shard {
         if std::mem::take(&mut self.counters_dirty) {
             rows.put(row_key(TABLE_COUNTERS, &[]), row_value(&self.counters));
         }
-        self.showtimes.each_dirty(|showtime| showtime.write_dirty(rows));
+        self.showtimes.write_dirty(rows);
         self.holds.write_dirty(TABLE_HOLDS, &[], rows);
         self.orders.write_dirty(TABLE_ORDERS, &[], rows);
         self.entries.write_dirty(TABLE_ENTRIES, &[], rows);

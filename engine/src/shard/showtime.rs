@@ -592,18 +592,15 @@ impl Showtime {
         row_value(&Progress { chain, updated_at, line: self.line.head.clone() })
     }
 
-    fn write_seat_map(&self, rows: &mut RowWriter) {
-        for (number, piece) in codec::encode(&*self.seat_map).chunks(SEAT_MAP_PIECE_LEN).enumerate() {
-            let mut value = vec![crate::row::ROW_VERSION];
-            value.extend_from_slice(piece);
-            rows.put(row_key(TABLE_SEAT_MAP, &[self.id.0, number as u64]), value);
-        }
+    pub(crate) fn write_all(&self, rows: &mut RowWriter) {
+        write_seat_map(self.id, &self.seat_map, rows);
+        self.write_own(rows);
     }
 
-    pub(crate) fn write_all(&self, rows: &mut RowWriter) {
+    /// Writes all but the seat map, which it shares with others.
+    pub(super) fn write_own(&self, rows: &mut RowWriter) {
         let id = self.id.0;
         rows.put(row_key(TABLE_SETTINGS, &[id]), row_value(&self.settings));
-        self.write_seat_map(rows);
         rows.put(row_key(TABLE_PROGRESS, &[id]), self.progress());
         self.seats.write_all(TABLE_SEATS, id, rows);
         rows.put(row_key(TABLE_AREAS, &[id]), row_value(&self.areas));
@@ -625,7 +622,7 @@ impl Showtime {
     pub(crate) fn write_dirty(&mut self, rows: &mut RowWriter) {
         let id = self.id.0;
         if std::mem::take(&mut self.is_new) {
-            self.write_seat_map(rows);
+            write_seat_map(self.id, &self.seat_map, rows);
         }
         if std::mem::take(&mut self.settings_dirty) {
             rows.put(row_key(TABLE_SETTINGS, &[id]), row_value(&self.settings));
@@ -655,6 +652,14 @@ impl Showtime {
     }
 }
 
+pub(super) fn write_seat_map(id: ShowtimeId, map: &SeatMap, rows: &mut RowWriter) {
+    for (number, piece) in codec::encode(map).chunks(SEAT_MAP_PIECE_LEN).enumerate() {
+        let mut value = vec![crate::row::ROW_VERSION];
+        value.extend_from_slice(piece);
+        rows.put(row_key(TABLE_SEAT_MAP, &[id.0, number as u64]), value);
+    }
+}
+
 /// A showtime that is being loaded from rows: settings first, then the pieces of its seat map, then the rest.
 #[derive(Debug)]
 pub(super) struct Loading {
@@ -669,6 +674,18 @@ impl Loading {
         let [id] = row.key_parts()?;
         let id = ShowtimeId(id);
         Ok((id, Self { id, settings: row.decode()?, pieces: Vec::new(), piece_count: 0 }))
+    }
+
+    /// The showtime of the rows that [`Showtime::write_own`] wrote, in order.
+    pub(super) fn whole(rows: &[Row], laid_out: LaidOut, bounds: &Bounds) -> Result<Showtime, CorruptRow> {
+        let (id, Self { settings, .. }) = Self::begin(&rows[0])?;
+        let mut showtime = Showtime::empty(id, settings, laid_out, bounds);
+        for row in &rows[1..] {
+            let table = row.table()?;
+            showtime.load_row(table, parse_key(table, row)?.1, row)?;
+        }
+        showtime.finish_load().map_err(|reason| rows[0].corrupt(reason))?;
+        Ok(showtime)
     }
 
     pub(super) fn add_piece(&mut self, number: u64, row: &Row) -> Result<(), CorruptRow> {

@@ -1,31 +1,116 @@
-//! The showtimes of a shard. They remember which of them changed, so that a checkpoint looks only at those.
+//! The showtimes of a shard. They remember which of them changed, so that a checkpoint looks only at those. Some
+//! [rest](super::resting), which nobody outside can tell.
 
+use super::resting::Resting;
 use super::showtime::Showtime;
-use crate::{OrganisationId, ShowtimeId};
+use crate::bounds::Bounds;
+use crate::look::cost;
+use crate::row::RowWriter;
+use crate::{OrganisationId, QueueState, Rules, ShowtimeId, Timestamp, UserId};
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Deref;
+use std::ops::{Bound, Index};
+
+/// How many showtimes one step of tidying looks at.
+const TIDIED_MAX: usize = 512;
+/// How many openings on each side of a time are looked at for one whose sale has not ended.
+const OPENINGS_MAX: usize = 128;
 
 /// The showtimes by id. They change only through [`get_mut`](Self::get_mut), which marks them as changed.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(crate) struct Showtimes {
-    map: BTreeMap<ShowtimeId, Showtime>,
+    map: BTreeMap<ShowtimeId, Slot>,
+    bounds: Bounds,
     /// Those of each organisation.
     of_house: BTreeSet<(OrganisationId, ShowtimeId)>,
+    /// Those with an announced opening.
+    openings: BTreeSet<(Timestamp, ShowtimeId)>,
     /// Those that may have changed since they were last written.
     dirty: BTreeSet<ShowtimeId>,
     /// The one touched last. Most changes touch the same showtime as the change before, and need no look into the set.
     last: Option<ShowtimeId>,
+    /// Where tidying goes on.
+    tidy_from: ShowtimeId,
 }
 
-impl Deref for Showtimes {
-    type Target = BTreeMap<ShowtimeId, Showtime>;
+#[derive(Debug)]
+enum Slot {
+    Awake(Box<Showtime>),
+    Resting(Box<Resting>),
+}
 
-    fn deref(&self) -> &Self::Target {
-        &self.map
+impl Slot {
+    fn get(&self, bounds: &Bounds) -> &Showtime {
+        match self {
+            Self::Awake(showtime) => showtime,
+            Self::Resting(resting) => resting.get(bounds),
+        }
+    }
+
+    fn get_mut(&mut self, bounds: &Bounds) -> &mut Showtime {
+        if let Self::Resting(resting) = self {
+            *self = Self::Awake(resting.wake(bounds));
+        }
+        let Self::Awake(showtime) = self else { unreachable!("it was woken") };
+        showtime
+    }
+
+    fn awake(&self) -> Option<&Showtime> {
+        if let Self::Awake(showtime) = self { Some(showtime) } else { None }
+    }
+}
+
+impl Index<&ShowtimeId> for Showtimes {
+    type Output = Showtime;
+
+    fn index(&self, id: &ShowtimeId) -> &Showtime {
+        self.map[id].get(&self.bounds)
     }
 }
 
 impl Showtimes {
+    pub(crate) fn new(bounds: Bounds) -> Self {
+        let (map, of_house, openings, dirty) = Default::default();
+        Self { map, bounds, of_house, openings, dirty, last: None, tidy_from: ShowtimeId(0) }
+    }
+
+    pub(crate) fn len(&self) -> usize {
+        self.map.len()
+    }
+
+    pub(crate) fn contains_key(&self, id: &ShowtimeId) -> bool {
+        self.map.contains_key(id)
+    }
+
+    pub(crate) fn keys(&self) -> impl Iterator<Item = &ShowtimeId> {
+        self.map.keys()
+    }
+
+    pub(crate) fn get(&self, id: &ShowtimeId) -> Option<&Showtime> {
+        Some(self.map.get(id)?.get(&self.bounds))
+    }
+
+    /// All of them, in order. This unpacks those that rest: it is for loading and for audits.
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (&ShowtimeId, &Showtime)> {
+        self.map.iter().map(|(id, slot)| (id, slot.get(&self.bounds)))
+    }
+
+    /// Those after this one, in order, each with what it costs a query. One that rests is `None`, unless `user` may have
+    /// something in it.
+    pub(crate) fn after(
+        &self,
+        after: Option<ShowtimeId>,
+        user: Option<UserId>,
+    ) -> impl Iterator<Item = (ShowtimeId, Option<&Showtime>, usize)> {
+        let rest = self.map.range((after.map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded));
+        rest.map(move |(&id, slot)| match slot {
+            Slot::Resting(resting) if user.is_some_and(|user| resting.may_know(user)) => {
+                let cost = if resting.has_copy() { cost::READ } else { cost::UNPACKED };
+                (id, Some(resting.get(&self.bounds)), cost)
+            }
+            slot => (id, slot.awake(), cost::READ),
+        })
+    }
+
     fn touch(&mut self, id: ShowtimeId) {
         if self.last != Some(id) {
             self.dirty.insert(id);
@@ -36,7 +121,26 @@ impl Showtimes {
     pub(crate) fn insert(&mut self, id: ShowtimeId, showtime: Showtime) {
         self.touch(id);
         self.of_house.insert((showtime.organisation(), id));
-        self.map.insert(id, showtime);
+        self.move_opening(id, None, showtime.sale().opens_at);
+        self.map.insert(id, Slot::Awake(Box::new(showtime)));
+    }
+
+    /// Notes that a showtime has another announced opening.
+    pub(crate) fn move_opening(&mut self, id: ShowtimeId, from: Option<Timestamp>, to: Option<Timestamp>) {
+        if let Some(from) = from {
+            self.openings.remove(&(from, id));
+        }
+        self.openings.extend(to.map(|to| (to, id)));
+    }
+
+    /// The announced opening that is nearest to this time, of a sale that has not ended.
+    pub(crate) fn opening_near(&self, at: Timestamp) -> Option<Timestamp> {
+        let is_on = |&&(_, id): &&(Timestamp, ShowtimeId)| {
+            self.map[&id].awake().is_some_and(|showtime| showtime.line.head.state != QueueState::Closed)
+        };
+        let before = self.openings.range(..(at, ShowtimeId(0))).rev().take(OPENINGS_MAX).find(is_on);
+        let after = self.openings.range((at, ShowtimeId(0))..).take(OPENINGS_MAX).find(is_on);
+        before.into_iter().chain(after).map(|&(opening, _)| opening).min_by_key(|opening| opening.0.abs_diff(at.0))
     }
 
     /// The showtimes of an organisation, in order.
@@ -45,29 +149,70 @@ impl Showtimes {
         self.of_house.range(all).map(|&(_, id)| id)
     }
 
+    pub(crate) fn is_of_house(&self, id: ShowtimeId, house: OrganisationId) -> bool {
+        self.of_house.contains(&(house, id))
+    }
+
     /// A showtime, to be changed.
     pub(crate) fn get_mut(&mut self, id: &ShowtimeId) -> Option<&mut Showtime> {
         self.touch(*id);
-        self.map.get_mut(id)
+        Some(self.map.get_mut(id)?.get_mut(&self.bounds))
     }
 
-    /// Visits those that may have changed since the last time, in order.
-    pub(crate) fn each_dirty(&mut self, mut work: impl FnMut(&mut Showtime)) {
+    pub(crate) fn write_all(&self, rows: &mut RowWriter) {
+        for (&id, slot) in &self.map {
+            match slot {
+                Slot::Awake(showtime) => showtime.write_all(rows),
+                Slot::Resting(resting) => resting.write_all(id, rows),
+            }
+        }
+    }
+
+    /// Writes what has changed since the last time.
+    pub(crate) fn write_dirty(&mut self, rows: &mut RowWriter) {
         self.last = None;
         for id in std::mem::take(&mut self.dirty) {
-            self.map.get_mut(&id).into_iter().for_each(&mut work);
+            self.map.get_mut(&id).into_iter().for_each(|slot| slot.get_mut(&self.bounds).write_dirty(rows));
         }
+    }
+
+    /// Takes one step of a round through all showtimes, in which those come to rest that have not changed since `before`.
+    /// Returns whether the round goes on.
+    pub(crate) fn tidy(&mut self, before: Timestamp, rules: Rules) -> bool {
+        for (looked, (&id, slot)) in self.map.range_mut(self.tidy_from..).enumerate() {
+            self.tidy_from = id;
+            let has_worked = match slot {
+                _ if looked == TIDIED_MAX => true,
+                Slot::Awake(showtime) if showtime.may_rest(before) && !self.dirty.contains(&id) => {
+                    *slot = Slot::Resting(Box::new(Resting::of(showtime, rules)));
+                    true
+                }
+                Slot::Awake(_) => false,
+                Slot::Resting(resting) => resting.compress() || resting.drop_unread(),
+            };
+            if has_worked {
+                return true;
+            }
+        }
+        self.tidy_from = ShowtimeId(0);
+        false
+    }
+
+    /// How many take all their memory.
+    #[cfg(test)]
+    pub(crate) fn unpacked(&self) -> usize {
+        self.map.values().filter(|slot| !matches!(slot, Slot::Resting(resting) if !resting.has_copy())).count()
     }
 
     /// All of them, for a change that no row shows.
     pub(crate) fn unchanged_mut(&mut self) -> impl Iterator<Item = &mut Showtime> {
-        self.map.values_mut()
+        self.map.values_mut().map(|slot| slot.get_mut(&self.bounds))
     }
 
     /// All of them, to be loaded: none of them counts as changed afterwards.
     pub(crate) fn loading(&mut self) -> impl Iterator<Item = (ShowtimeId, &mut Showtime)> {
         self.last = None;
         self.dirty.clear();
-        self.map.iter_mut().map(|(&id, showtime)| (id, showtime))
+        self.unchanged_mut().map(|showtime| (showtime.id, showtime))
     }
 }

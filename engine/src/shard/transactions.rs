@@ -101,6 +101,11 @@ impl Transactions {
         }
     }
 
+    /// See [`Table::pack_below`].
+    pub(super) fn pack_below(&mut self, counter: u64) -> bool {
+        self.dealings.pack_below(counter)
+    }
+
     pub(super) fn write_all(&self, rows: &mut RowWriter) {
         self.dealings.write_all(TABLE_DEALINGS, &[], rows);
         self.looks.write_all(TABLE_LOOKS, &[], rows);

@@ -186,7 +186,8 @@ impl Desk {
             None => None,
         };
         let before = self.picture_name(event.id).await?;
-        // All pictures of a house lie in one group, which keeps its quota. One that is replaced stays where it was.
+        // All pictures of a house lie in one group, which keeps its quota. When the cluster gets more groups, that may be another:
+        // one that is replaced stays where it was.
         let of_house = self.group_of_house(event.house).await?;
         let group = before.map_or(of_house, |name| name.group);
         let name = picture.as_ref().map(|picture| PictureName::of(group, picture).to_string());

@@ -1,13 +1,14 @@
 //! Drafts: showtimes in preparation. A house saves them step by step, nobody else sees them, and publishing puts them
 //! on sale.
 //!
-//! A draft has the id that its showtime will have. The directory stores the [`Outline`] as text, and does not read it.
+//! A draft has the id that its showtime will have, unless that gets another group for itself. The directory stores the [`Outline`] as text, and does not read it.
 
 use super::done::{Conclude, Done};
 use super::events::check_details;
 use super::outline::{AccessibleHours, Gap, Outline};
 use super::overlap::Named;
-use super::selling::prices_of;
+use super::own_group::Crowd;
+use super::selling::{Scheduling, prices_of};
 use super::settings::SaleChange;
 use super::state::Desk;
 use crate::ground::fault::{Fault, no_such_showtime, out_of_bounds};
@@ -47,6 +48,7 @@ pub(crate) struct DraftChange {
     /// By category.
     pub(crate) prices: Option<BTreeMap<String, Money>>,
     pub(crate) sale: SaleChange,
+    pub(crate) crowd: Crowd,
 }
 
 /// What an organiser has answered to the questions that publishing can raise.
@@ -108,6 +110,7 @@ impl Desk {
             outline.has_pace = true;
             outline.take_venue(venue, &layout);
         }
+        outline.crowd = change.crowd.over(outline.crowd);
         outline.change_sale(change.sale)
     }
 
@@ -233,9 +236,9 @@ impl Desk {
             dates: outline.dates.iter().map(date).collect(),
         };
         let accessible = outline.accessible.map(|accessible| accessible.hours);
-        let applied = self
-            .schedule(request, Planned::Draft(publish), &layout, accessible, answers.named.as_ref(), outline.original)
-            .await?;
+        let (named, original) = (answers.named.as_ref(), outline.original);
+        let how = Scheduling { accessible, named, original, is_hot: outline.crowd.is_hot() };
+        let applied = self.schedule(request, Planned::Draft(publish), &layout, how).await?;
         self.note_layout(venue, &applied.result);
         if applied.result == Err(Refusal::NoSuchShowtime) {
             // Somebody else has published it in the meantime.
@@ -253,7 +256,7 @@ impl Desk {
             let request = step(RequestId(record.showtime.0.into()), "published");
             self.set_up(request, record, &layout, accessible).await?;
         }
-        Ok(done.map(|_| id))
+        Ok(done.map(|showtimes| showtimes.first().map_or(id, |first| first.showtime)))
     }
 
     /// A draft that no longer exists was published. Finishes the remaining steps for its event.
@@ -262,11 +265,22 @@ impl Desk {
         organiser: Organiser,
         id: ShowtimeId,
     ) -> Result<Done<ShowtimeId>, Fault> {
-        let query = DirectoryQuery::Showtime(id);
-        let record = match self.cluster.ask_directory(&query, Consistency::Linearizable).await? {
-            DirectoryAnswer::Showtime(Some(record)) => record,
-            _ => return Err(no_such_showtime()),
+        let find = async |id| match self
+            .cluster
+            .ask_directory(&DirectoryQuery::Showtime(id), Consistency::Linearizable)
+            .await?
+        {
+            DirectoryAnswer::Showtime(record) => Ok::<_, Fault>(record),
+            _ => Ok(None),
         };
+        let record = match find(id).await? {
+            Some(record) => record,
+            // A hot one may have got another id.
+            None => find(self.cluster.succession(id).await?.1.ok_or_else(no_such_showtime)?)
+                .await?
+                .ok_or_else(no_such_showtime)?,
+        };
+        let id = record.showtime;
         organiser.must_own(record.organisation)?;
         let query = DirectoryQuery::Showtimes(record.event);
         let DirectoryAnswer::Showtimes(mut left) =

@@ -9,7 +9,7 @@
 //! | For | Modules |
 //! |---|---|
 //! | buyers, in the order in which they meet them | `catalogue`, `line`, `contacts`, `draw`, `standing`, `channels`, `accessible`, `holds`, `checkout`, `addresses`, `payments`, `redirects`, `sandbox`, `transfers`, `orders`, `pass_keys`, `short_links`, `papers` |
-//! | organisers who prepare a sale | `sign_in`, `venues`, `events`, `outline`, `drafts`, `overlap`, `selling` |
+//! | organisers who prepare a sale | `sign_in`, `venues`, `events`, `outline`, `drafts`, `overlap`, `selling`, `own_group` |
 //! | organisers while it sells | `steering`, `settings`, `amend`, `about`, `kept_back`, `areas`, `seat_words`, `box_office`, `refunds`, `sales`, `last_names`, `movements`, `demand`, `statements`, `ledger`, `mails` and `webhooks` with their `post` |
 //! | operators | `cluster`, `reach`, `dead_letters` |
 //! | nobody who waits | `notices`, calls to `providers`, `reconciler` with its `schedule`, `polling` and `paying_back`; `presence`, `beacons` |
@@ -45,6 +45,7 @@ mod operators;
 mod orders;
 mod outline;
 mod overlap;
+mod own_group;
 mod papers;
 mod pass_keys;
 mod paying_back;
@@ -100,6 +101,7 @@ pub(crate) use operators::ClusterOverview;
 pub(crate) use orders::OrderHere;
 pub(crate) use outline::{Gap, Outline, good_sale};
 pub(crate) use overlap::Named;
+pub(crate) use own_group::{Crowd, Hindrance, OwnGroup, Way, is_unused};
 pub(crate) use papers::Paper;
 pub(crate) use paying_back::Repayment;
 pub(crate) use payments::Paid;

@@ -1,5 +1,6 @@
 //! What a draft says so far, and what it still lacks.
 
+use super::own_group::Crowd;
 use super::settings::SaleChange;
 use crate::ground::fault::{Fault, out_of_bounds};
 use crate::ground::zones;
@@ -33,6 +34,7 @@ pub(crate) struct Outline {
     /// The showtime of which this is a copy. What that keeps back when the draft is published is kept back here too,
     /// if both have the same layout.
     pub(crate) original: Option<ShowtimeId>,
+    pub(crate) crowd: Crowd,
 }
 
 /// See [`SaleChange::accessible_opens_hours`].

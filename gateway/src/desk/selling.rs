@@ -3,6 +3,7 @@
 use super::accessible::opens_hours;
 use super::done::{Conclude, Done};
 use super::overlap::Named;
+use super::own_group::Crowd;
 use super::settings::SaleChange;
 use super::state::Desk;
 use crate::ground::fault::{Fault, no_such_event, out_of_bounds, unexpected};
@@ -27,6 +28,19 @@ pub(crate) struct NewShowtime {
     pub(crate) sale: SaleChange,
     /// Others that the venue has at that time. With `None` they are not asked for.
     pub(crate) named: Option<Named>,
+    pub(crate) crowd: Crowd,
+}
+
+/// What the directory is told about new showtimes besides their sale.
+pub(super) struct Scheduling<'a> {
+    /// See [`SaleChange::accessible_opens_hours`]. Groups store them apart from the settings, and with them here another
+    /// gateway can finish an interrupted showtime.
+    pub(super) accessible: Option<Option<u32>>,
+    pub(super) named: Option<&'a Named>,
+    /// The showtime of which they are copies.
+    pub(super) original: Option<ShowtimeId>,
+    /// Whether each is to have a group for itself.
+    pub(super) is_hot: bool,
 }
 
 impl Desk {
@@ -60,7 +74,8 @@ impl Desk {
             sale,
             draw_secret: self.draw_secret(),
         });
-        let applied = self.schedule(request, schedule, &layout, accessible, new.named.as_ref(), None).await?;
+        let how = Scheduling { accessible, named: new.named.as_ref(), original: None, is_hot: new.crowd.is_hot() };
+        let applied = self.schedule(request, schedule, &layout, how).await?;
         self.note_layout(new.venue, &applied.result);
         if applied.result == Err(Refusal::VenueTaken) {
             return Err(self.venue_taken(new.venue, &[new.starts_at]).await);
@@ -76,24 +91,21 @@ impl Desk {
         Ok(done)
     }
 
-    /// Schedules showtimes in the directory, together with the accessible hours, which their groups store apart from
-    /// the settings: so another gateway can finish an interrupted showtime.
+    /// Schedules showtimes in the directory.
     pub(super) async fn schedule(
         &self,
         request: RequestId,
         planned: Planned,
         layout: &Layout,
-        accessible: Option<Option<u32>>,
-        named: Option<&Named>,
-        original: Option<ShowtimeId>,
+        Scheduling { accessible, named, original, is_hot }: Scheduling<'_>,
     ) -> Result<Applied, Fault> {
-        if named.is_some() || original.is_some() {
+        if named.is_some() || original.is_some() || is_hot {
             let Named { alongside: beside, replaces: replaced } = named.cloned().unwrap_or_default();
             let (names_all, replaces) = (named.is_some(), !replaced.is_empty());
             let (hours, planned) = (opens_hours(layout, accessible), planned.clone());
-            let overlapping = ScheduleOverlapping { beside, replaced, names_all, original, hours, planned };
+            let overlapping = ScheduleOverlapping { beside, replaced, names_all, original, hours, is_hot, planned };
             match self.cluster.directory(request, DirectoryCommand::ScheduleOverlapping(overlapping)).await {
-                // Until all nodes know the command, showtimes may overlap anyway, and none can take anything over.
+                // Until all nodes know the command, showtimes may overlap anyway, none can take anything over, and all share their groups.
                 Err(CallError::Upgrading) if !replaces => {
                     if let Some(id) = original
                         && self.cluster.blocks(id).await?.is_some_and(|blocks| !blocks.is_empty())

@@ -8,12 +8,16 @@ use super::state::Desk;
 use crate::ground::fault::Fault;
 use crate::mirror::{Showtime, Status};
 use crate::tokens::{Caller, Grant};
+use futures::stream::{self, StreamExt};
 use std::sync::Arc;
 use tokio::time::Instant;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     Belongings, BuyerView, GroupId, HoldAnswer, HoldId, OrderId, ShardAnswer, ShardQuery, ShowtimeId, Timestamp, UserId,
 };
+
+/// How many groups are asked at the same time for what somebody has.
+const GROUPS_AT_ONCE: usize = 16;
 
 /// How many orders are shown, the newest ones.
 const ORDERS_MAX: usize = 20;
@@ -72,8 +76,10 @@ impl Desk {
     pub(crate) async fn see_everything(&self, caller: Caller) -> Result<(Belongings, bool), Fault> {
         let user = caller.buyer()?;
         let (mut all, mut is_complete) = (Belongings::default(), true);
-        for group in (1..=self.mirror.group_count().await?).map(GroupId) {
-            let found = match self.cluster.belongings(group, user).await {
+        let groups = stream::iter(1..=self.mirror.group_count().await?);
+        let mut answers = groups.map(|group| self.cluster.belongings(GroupId(group), user)).buffered(GROUPS_AT_ONCE);
+        while let Some(answer) = answers.next().await {
+            let found = match answer {
                 Err(error) if error.silent_for().is_some() => {
                     is_complete = false;
                     continue;

@@ -8,6 +8,7 @@ use crate::ground::typed::check_lines;
 use crate::mirror::{EventsFound, Showtime, Status};
 use crate::tokens::{Caller, Organiser};
 use std::sync::Arc;
+use std::time::Duration;
 use vestibule_api::time::time_text;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
@@ -15,6 +16,9 @@ use vestibule_engine::{
     Outcome, PauseQueue, QueueState, RecordBeacon, Report, ResumeQueue, Sale, SalePatch, SetQueueMessage, ShardAnswer,
     ShardCommand, ShardQuery, ShowtimeId, Timestamp, UpdateSale,
 };
+
+/// How long a change of the opening waits for the directory.
+const FOLLOW_PATIENCE: Duration = Duration::from_secs(1);
 
 /// What an organiser tells a line to do.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -132,12 +136,19 @@ impl Desk {
             let reason = format!("{} has passed; to end the sale now, close the line", time_text(closes_at));
             return Err(out_of_bounds("closesAt", reason));
         }
+        let opens_at = patch.opens_at;
         let command = ShardCommand::UpdateSale(UpdateSale { showtime: id, patch });
         let applied = self.cluster.shard(id.group(), key.request(&*self.ids, organiser.user), command).await?;
         let (replayed, index) = (applied.replayed, applied.position.index);
         showtime.changed(index);
         match applied.outcome()? {
-            Outcome::SaleUpdated { sale } => Ok(Done { value: sale, replayed, index }),
+            Outcome::SaleUpdated { sale } => {
+                if let Some(opens_at) = opens_at {
+                    // The sale is changed, and must be while the directory gives no answer, too.
+                    let _ = tokio::time::timeout(FOLLOW_PATIENCE, self.follow_opening(&showtime, opens_at)).await;
+                }
+                Ok(Done { value: sale, replayed, index })
+            }
             other => Err(unexpected(&other)),
         }
     }

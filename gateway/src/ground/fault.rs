@@ -117,6 +117,8 @@ pub(crate) enum Fault {
     SoldBefore { old: ShowtimeId, seats: Vec<String> },
     #[error("{successor} has taken the place of this showtime, and sells its seats")]
     Replaced { successor: ShowtimeId },
+    #[error("this showtime cannot have a group for itself: {0}")]
+    CannotMove(&'static str),
 
     /// No relay has ever sent this for the cluster.
     #[error("{0} is not set up here: the operator has to start a relay that sends it")]
@@ -244,6 +246,7 @@ impl Fault {
             Self::VenueTaken(_) => Code::VenueTaken,
             Self::SoldBefore { .. } => Code::SeatsUnavailable,
             Self::Replaced { .. } => Code::Replaced,
+            Self::CannotMove(_) => Code::CannotMove,
             Self::NotRelayed(_) => Code::NotRelayed,
             Self::NoSuchEndpoint => Code::NoSuchEndpoint,
             Self::NoWayToNodes => Code::NoWayToNodes,

@@ -14,6 +14,7 @@ use lru::LruCache;
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::num::NonZeroUsize;
+use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 use tokio::time::Instant;
@@ -46,7 +47,9 @@ pub(crate) struct Mirror {
     layouts_loading: Flights<VenueId, Arc<Layout>>,
     feeds: Mutex<BTreeMap<GroupId, Feed>>,
     events: Mutex<BTreeMap<GroupId, Arc<GroupEvents>>>,
-    groups: Mutex<Option<(u32, Instant)>>,
+    /// The last group that is known to exist, and when the directory was last asked for more.
+    groups: AtomicU32,
+    groups_asked_at: Mutex<Option<Instant>>,
     /// The log index of the last change of a ticket made through this gateway.
     positions: Mutex<LruCache<TicketId, u64>>,
     holders: Arc<Holders>,
@@ -69,7 +72,8 @@ impl Mirror {
             layouts_loading: Flights::default(),
             feeds: Mutex::default(),
             events: Mutex::default(),
-            groups: Mutex::new(None),
+            groups: AtomicU32::new(0),
+            groups_asked_at: Mutex::new(None),
             positions: bounded(POSITIONS_MAX),
             holders: Arc::default(),
             config,
@@ -121,6 +125,8 @@ impl Mirror {
             self.absent.lock().put(id, Instant::now());
             return Err(no_such_showtime());
         };
+        // Its group exists, so no buyer's first command needs the directory to say so.
+        self.groups.fetch_max(id.group().0, Ordering::Relaxed);
         let layout = self.layout(record.venue).await?;
         let (cluster, config) = (self.cluster.clone(), Arc::clone(&self.config));
         let showtime = Showtime::new(&record, layout, cluster, config, self.events(id.group()));
@@ -236,9 +242,8 @@ impl Mirror {
         if group == GroupId::DIRECTORY {
             return Err(absent());
         }
-        let known = *self.groups.lock();
-        let (mut count, age) = known.map_or((0, Duration::MAX), |(count, at)| (count, at.elapsed()));
-        if group.0 > count && age > GROUPS_AGE_MIN {
+        let is_unknown = || group.0 > self.groups.load(Ordering::Relaxed);
+        if is_unknown() && self.groups_asked_at.lock().is_none_or(|at| at.elapsed() > GROUPS_AGE_MIN) {
             let enough = |answer| match answer {
                 DirectoryAnswer::Groups(groups) => {
                     groups.iter().map(|record| record.group.0).max().filter(|last| *last >= group.0)
@@ -246,10 +251,10 @@ impl Mirror {
                 _ => None,
             };
             let found = self.cluster.find_in_directory(&DirectoryQuery::Groups, enough).await?;
-            count = found.map_or(count, |(last, _)| last);
-            *self.groups.lock() = Some((count, Instant::now()));
+            self.groups.fetch_max(found.map_or(0, |(last, _)| last), Ordering::Relaxed);
+            *self.groups_asked_at.lock() = Some(Instant::now());
         }
-        if group.0 > count { Err(absent()) } else { Ok(()) }
+        if is_unknown() { Err(absent()) } else { Ok(()) }
     }
 
     /// Call this when a ticket was changed through this gateway.

@@ -29,6 +29,8 @@ const RENEW_SECS: u32 = 5;
 const FILLS: u64 = 90;
 /// A follower that lacks fewer entries than this is up to date: some are always on their way.
 const BEHIND: u64 = 10;
+/// How many moves are listed.
+const MOVES_MAX: usize = 10;
 
 /// `GET /cluster`
 pub(crate) async fn show_cluster(visit: Visit, query: Query) -> Result<Response, Problem> {
@@ -55,6 +57,12 @@ async fn draw(
     let seen = desk.see_cluster().await?;
     let cluster = change(cluster(&seen, desk.may_change_cluster()));
     visit.path = PATH.to_owned();
+    let (overview, details) = (&seen.overview, &mut visit.details.cluster);
+    details.zones = overview.answers().filter(|it| !it.zone.is_empty()).map(|it| (it.node, it.zone.clone())).collect();
+    details.advice = overview.advice().iter().map(ToString::to_string).collect();
+    let moves = overview.moves().into_iter().take(MOVES_MAX);
+    details.moves =
+        moves.map(|it| (moment(vestibule_engine::Timestamp(it.at), None), it.what.clone(), it.why.clone())).collect();
     // A question or an error message stays until it is answered or read.
     let is_plain = cluster.to_remove.is_none() && cluster.refused.is_none();
     let settings = FrameSettings { renew_after: is_plain.then_some(RENEW_SECS), ..FrameSettings::default() };

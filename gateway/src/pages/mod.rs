@@ -118,6 +118,7 @@ table! {
     GET "/organiser/showtimes/{showtime}/sale" House => organiser::terms::show_terms;
     POST "/organiser/showtimes/{showtime}/sale" House => organiser::terms::change;
     POST "/organiser/showtimes/{showtime}/sale/addresses" House => organiser::terms::count_addresses;
+    POST "/organiser/showtimes/{showtime}/sale/rush" House => organiser::terms::expect_rush;
     POST "/organiser/showtimes/{showtime}/sale/transfers" House => organiser::terms::offer_transfers;
     GET "/organiser/showtimes/{showtime}/change" House => organiser::change::show_page;
     POST "/organiser/showtimes/{showtime}/change/move" House => organiser::change::move_to;

@@ -9,6 +9,7 @@ use super::orders::order_path;
 use super::scene::{Scene, as_of, bill_of, left, path_of, pay_path_of};
 use super::visit::{FrameSettings, Visit, is_passing, notice_of};
 use super::{checkout, lapse, line, seats, turns, values};
+use crate::desk::is_unused;
 use crate::desk::quantity;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
@@ -153,6 +154,12 @@ async fn draw(
         _ => {
             let (view, renew_after) = line::view(&desk, &scene, visit.caller).await?;
             visit.details.line = line::details(&scene);
+            // Nobody has anything here, so there is nothing to explain. Announcements may still have this address.
+            let moved_to =
+                visit.details.line.new_sale.clone().filter(|path| path != "/" && is_unused(&scene.status.view));
+            if let Some(path) = moved_to {
+                return visit.go_on(&path, None, None);
+            }
             (View::Line(view), renew_after)
         }
     };

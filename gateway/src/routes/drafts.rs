@@ -1,7 +1,7 @@
 //! Drafts: `POST /showtimes` with `draft`, and the calls that change one.
 
 use super::paging::page;
-use crate::desk::{Desk, Done, Draft, DraftChange, Gap, Named, Outline, SaleChange};
+use crate::desk::{Crowd, Desk, Done, Draft, DraftChange, Gap, Named, Outline, SaleChange};
 use crate::ground::fault::no_such_event;
 use crate::ground::idempotency::IdempotencyKey;
 use crate::http::answers::{json, replayed};
@@ -43,6 +43,7 @@ fn read(input: DraftInput) -> Result<(DraftChange, Option<EventId>), Problem> {
         dates: input.starts_at.map(Times::into_list),
         prices: input.prices.map(amounts),
         sale: input.sale.into(),
+        crowd: Crowd { expected_buyers: input.expected_buyers, own_group: input.own_group },
     };
     Ok((change, event))
 }
@@ -192,6 +193,8 @@ async fn describe(desk: &Desk, draft: &Draft) -> Result<DraftBody, Problem> {
         missing: missing.collect(),
         changed_at: Time(draft.changed_at),
         version: draft.version,
+        expected_buyers: outline.crowd.expected_buyers,
+        own_group: outline.crowd.is_hot(),
         group: draft.id.group().0,
     })
 }

@@ -70,6 +70,8 @@ table! {
     DELETE "/showtimes/{showtime}" House => drafts::discard;
     POST "/showtimes/{showtime}/publish" House => showtimes::publish;
     POST "/showtimes/{showtime}/copy" House => drafts::copy;
+    GET "/showtimes/{showtime}/group" House => showtimes::own_group;
+    POST "/showtimes/{showtime}/group" House => showtimes::choose_own_group;
     POST "/showtimes/{showtime}/move" House => amend::move_to;
     PATCH "/showtimes/{showtime}/prices" House => amend::change_prices;
     POST "/showtimes/{showtime}/cancel" House => amend::cancel;

@@ -1,7 +1,7 @@
 //! Showtimes: puts them on sale, and changes how they are sold.
 
 use super::drafts;
-use crate::desk::{Answers, Desk, Draft, NewShowtime, SaleChange, Settings};
+use crate::desk::{Answers, Crowd, Desk, Draft, NewShowtime, OwnGroup, SaleChange, Settings};
 use crate::ground::fault::no_such_event;
 use crate::ground::idempotency::IdempotencyKey;
 use crate::http::answers::{aged, json, json_bytes, replayed};
@@ -18,7 +18,7 @@ use vestibule_api::Code;
 use vestibule_api::bodies::amend::{CancellationBody, MovedBody};
 use vestibule_api::bodies::drafts::PublishInput;
 use vestibule_api::bodies::sale::{SaleBody, SaleInput};
-use vestibule_api::bodies::showtimes::{MadeShowtime, ShowtimeBody, ShowtimeInput};
+use vestibule_api::bodies::showtimes::{MadeShowtime, OwnGroupBody, OwnGroupInput, ShowtimeBody, ShowtimeInput};
 use vestibule_api::money::{amounts, price_list};
 use vestibule_api::time::Time;
 use vestibule_engine::ShowtimeId;
@@ -42,6 +42,7 @@ pub(super) async fn create(
         prices: amounts(input.prices),
         sale: input.sale.into(),
         named: drafts::named(input.alongside.as_deref(), &input.replaces)?,
+        crowd: Crowd { expected_buyers: input.expected_buyers, own_group: input.own_group },
     };
 
     let done = desk.put_on_sale(caller, &key, new).await?;
@@ -132,4 +133,29 @@ pub(super) async fn publish(
     let answers = Answers { opens_now: input.open_now || draft.as_ref().is_some_and(is_meant), named };
     let done = desk.publish_draft(caller, &key, id, seen.flatten(), &answers).await?;
     Ok(replayed(describe(&desk, done.value).await?, done.replayed))
+}
+
+/// `GET /showtimes/{id}/group`
+pub(super) async fn own_group(
+    State(desk): State<Arc<Desk>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+) -> Result<Response, Problem> {
+    group_answer(desk.see_own_group(caller, id).await?)
+}
+
+/// `POST /showtimes/{id}/group`
+pub(super) async fn choose_own_group(
+    State(desk): State<Arc<Desk>>,
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    key: IdempotencyKey,
+    Body(OwnGroupInput { own }): Body<OwnGroupInput>,
+) -> Result<Response, Problem> {
+    group_answer(desk.choose_own_group(caller, id, &key, own).await?)
+}
+
+fn group_answer(OwnGroup { showtime, until, others, .. }: OwnGroup) -> Result<Response, Problem> {
+    let (showtime_id, group) = (showtime.to_string(), showtime.group().0);
+    json(StatusCode::OK, &OwnGroupBody { showtime_id, group, own: until.is_some(), until: until.map(Time), others })
 }

@@ -10,7 +10,7 @@ use std::time::Duration;
 const HOUSE: &str = "Theatre Royal";
 
 /// A cluster on the newest level.
-fn world() -> World {
+pub(crate) fn world() -> World {
     let world = World::new().found_at(ORIGIN);
     world.cluster.raise();
     world.cluster.follow_newest_rules();
@@ -18,7 +18,7 @@ fn world() -> World {
 }
 
 /// Makes a venue and an event, and returns the body of a showtime that sells at once.
-async fn planned(world: &World, token: &str) -> Value {
+pub(crate) async fn planned(world: &World, token: &str) -> Value {
     let house = world.post("/venues").token(token).json(venue()).send().await.expect(StatusCode::CREATED);
     let event = world.post("/events").token(token).json(json!({"title": "Hamlet"})).send().await;
     json!({
@@ -31,7 +31,7 @@ async fn planned(world: &World, token: &str) -> Value {
 }
 
 /// The body with other members.
-fn with(body: &Value, more: Value) -> Value {
+pub(crate) fn with(body: &Value, more: Value) -> Value {
     let mut body = body.clone();
     body.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
     body
@@ -41,12 +41,12 @@ async fn create(world: &World, token: &str, body: &Value) -> support::Answer {
     world.post("/showtimes").token(token).json(body.clone()).send().await
 }
 
-async fn created(world: &World, token: &str, body: &Value) -> String {
+pub(crate) async fn created(world: &World, token: &str, body: &Value) -> String {
     create(world, token, body).await.expect(StatusCode::CREATED)["showtimeId"].as_str().unwrap().to_owned()
 }
 
 /// A guest who holds seats or places.
-async fn hold(world: &World, showtime: &str, wanted: Value) -> (String, support::Answer) {
+pub(crate) async fn hold(world: &World, showtime: &str, wanted: Value) -> (String, support::Answer) {
     let guest = world.guest().await;
     let holds = format!("/showtimes/{showtime}/holds");
     let answer = world.post(&holds).token(&guest).key("hold").json(wanted).send().await;

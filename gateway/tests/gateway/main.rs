@@ -18,6 +18,7 @@ mod demand;
 mod drafts;
 mod draws;
 mod figures;
+mod hot;
 mod house;
 mod kept;
 mod ledger;

@@ -157,3 +157,16 @@ async fn a_gateway_says_which_nodes_it_does_not_reach_and_that_its_clock_is_off(
         assert_eq!(figure(&world, "vestibule_gateway_clock_ahead_milliseconds").await, -8_000);
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_gateway_that_has_shown_a_line_lets_people_join_it_while_the_directory_is_silent() {
+    let world = crate::colleagues::world();
+    let page = format!("/showtimes/{}", world.showtime(serde_json::json!({"method": "fifo"})).await);
+    let other = world.another_gateway();
+    let mut buyer = crate::support::browser::Browser::new(&other);
+    buyer.open(&page).await;
+    world.cluster.silent_groups.lock().insert(vestibule_engine::GroupId::DIRECTORY);
+    world.pass(std::time::Duration::from_secs(20)).await;
+    let joined = buyer.submit(&format!("{page}/join"), &[]).await;
+    assert_eq!(joined.status, 200, "{}", joined.stand());
+}

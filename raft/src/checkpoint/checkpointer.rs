@@ -211,12 +211,17 @@ impl Checkpointer {
             return Err(damaged(group, &found.other_rows_than(&expected)));
         }
         // These are the rows that were written. Every node has the same, so none may put them aside and ask the others.
-        let machine = loader.and_then(|loader| unpanicked(|| loader.finish())).map_err(|reason| {
+        let mut machine = loader.and_then(|loader| unpanicked(|| loader.finish())).map_err(|reason| {
             io::Error::other(format!(
                 "the checkpoint of {group} is as it was written, but this program refuses it: {reason}. Start the version \
                  that wrote it, and report this"
             ))
         })?;
+        // Groups are loaded one after the other, so only one at a time needs the memory of all that it ever sold.
+        let before = crate::state::earlier(machine.now(), crate::state::PACK_AFTER);
+        while machine.tidy(before) {
+            self.pulse.note_step();
+        }
         Ok(Applied::new(machine, expected.last, expected.membership))
     }
 

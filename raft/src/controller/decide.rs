@@ -5,11 +5,12 @@
 //!   unwanted leader ──transfer──▶ voter ──change──▶ no member ──drop──▶ no replica
 //! ```
 //!
-//! At most [`MOVES_MAX`] groups change their members at a time, one step each.
+//! At most [`MOVES_MAX`] groups change their members at a time, one step each. Around the opening of a sale they wait.
 
+use super::leaders::next_transfer;
 use super::view::{Led, SeenGroup, View};
 use crate::types::NodeId;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use vestibule_cluster::placement::{self, Voters};
 use vestibule_engine::{GroupId, Level, NodeState};
 use vestibule_proto::v1;
@@ -38,6 +39,8 @@ pub(crate) enum Step {
     Remove { node: NodeId, expected: u64 },
     /// Raise a group to a newer level.
     Raise { group: GroupId, to: Level },
+    /// Let more groups get showtimes.
+    CountIn { from: u32, to: u32 },
 }
 
 impl std::fmt::Display for Step {
@@ -54,6 +57,7 @@ impl std::fmt::Display for Step {
             Self::Drop { group, on, .. } => write!(out, "drop the copy of {group} on node {on}"),
             Self::Remove { node, .. } => write!(out, "remove node {node}"),
             Self::Raise { group, to } => write!(out, "raise {group} to level {to}"),
+            Self::CountIn { to, .. } => write!(out, "give showtimes to {to} groups"),
         }
     }
 }
@@ -69,7 +73,7 @@ pub(crate) struct Decision {
 pub(crate) fn decide(view: &View, may_place: bool) -> Decision {
     let mut decision = Decision::default();
     place(view, may_place, &mut decision);
-    let mut moving = 0;
+    let (mut moving, mut is_held_back) = (0, false);
     for (id, group) in &view.groups {
         if group.wanted.is_empty() {
             continue;
@@ -81,6 +85,10 @@ pub(crate) fn decide(view: &View, may_place: bool) -> Decision {
         if moving < MOVES_MAX || *id == GroupId::DIRECTORY {
             match next_move(view, *id, group, led) {
                 Next::Settled => {}
+                Next::Step(step) if disturbs_opening(view, *id, group, led, &step) => {
+                    is_held_back = true;
+                    continue;
+                }
                 Next::Step(step) => {
                     moving += 1;
                     decision.steps.push(step);
@@ -102,8 +110,15 @@ pub(crate) fn decide(view: &View, may_place: bool) -> Decision {
     }
     // Removing a replica concerns no leader, and can keep failing for long.
     if decision.steps.iter().all(|step| matches!(step, Step::Drop { .. })) {
-        decision.steps.extend(spread_leaders(view));
+        decision.steps.extend(next_transfer(view).map(|(group, leader, to)| Step::Transfer { group, leader, to }));
     }
+    if let Some((group, left)) = view.calm.filter(|_| is_held_back) {
+        let minutes = left.as_secs() / 60 + 1;
+        decision
+            .obstacles
+            .push(format!("a sale of {group} opens about now: groups stay where they are for {minutes} min more"));
+    }
+    decision.steps.extend(count_in(view));
     remove(view, &mut decision);
     raise(view, &mut decision);
     decision
@@ -130,12 +145,23 @@ fn place(view: &View, may_place: bool, decision: &mut Decision) {
                 decision.obstacles.push(format!("{id} waits for nodes that answer and whose disks have room"));
                 continue;
             }
-            let voters = there.unwrap_or_else(|| placement::first_voters(*id, &open));
+            // A restored group has its data on its first voters, which may not have answered yet.
+            let is_new = view.is_planned(*id) || !view.zones.is_empty() && group.hosts.is_empty() && open == active;
+            let voters = there.unwrap_or_else(|| match is_new {
+                true => view.zones.voters(&wanted, &open),
+                false => placement::first_voters(*id, &open),
+            });
             wanted.insert(*id, voters.clone());
             changes.insert(*id, voters);
         }
     }
-    changes.extend(placement::repair(&wanted, &active, &open));
+    let mut moved = view.zones.repair(&wanted, &active, &open);
+    if moved.is_empty() && changes.is_empty() && view.calm.is_none() {
+        moved = view.zones.spread(&wanted, &open);
+    }
+    // A planned group is formed where it was placed first. Placed anew, it would wait for a node that may be lost for good.
+    moved.retain(|id, _| !view.is_planned(*id));
+    changes.extend(moved);
     for (id, group) in &view.groups {
         let next = changes.get(id).unwrap_or(&group.wanted);
         for node in next.difference(&active) {
@@ -151,10 +177,14 @@ fn place(view: &View, may_place: bool, decision: &mut Decision) {
     );
 }
 
-/// Forms a new group, once all its voters are ready.
+/// Forms a new group, once all its voters are ready. A planned one does without those that give no answer, if they are a
+/// minority: forming it twice with the same voters does no harm.
 fn form(view: &View, id: GroupId, group: &SeenGroup, decision: &mut Decision) {
     let is_pristine = group.hosts.values().all(|formed| !formed);
-    let are_ready = group.wanted.iter().all(|node| view.answers(*node) && group.hosts.contains_key(node));
+    let awaited: Vec<NodeId> =
+        group.wanted.iter().copied().filter(|node| view.answers(*node) || !view.is_planned(id)).collect();
+    let are_ready = 2 * awaited.len() > group.wanted.len()
+        && awaited.iter().all(|node| view.answers(*node) && group.hosts.contains_key(node));
     if id == GroupId::DIRECTORY || !is_pristine {
         decision.obstacles.push(format!("{id} has no leader that answers"));
     } else if !are_ready {
@@ -164,8 +194,7 @@ fn form(view: &View, id: GroupId, group: &SeenGroup, decision: &mut Decision) {
             .obstacles
             .push(format!("{id} was placed on other nodes before: it waits until node {node} knows the new placement"));
     } else {
-        let turn = id.0 as usize % group.wanted.len();
-        let on = group.wanted.iter().nth(turn).copied().expect("a turn is less than their number");
+        let on = awaited[id.0 as usize % awaited.len()];
         let (voters, placement) = (group.wanted.clone(), group.version);
         decision.steps.push(Step::Form { group: id, on, voters, placement });
     }
@@ -295,43 +324,22 @@ fn remove_strays(view: &View, id: GroupId, group: &SeenGroup, led: &Led, decisio
     }
 }
 
-/// Spreads the leaderships: one transfer at a time, from the node with most to the node with fewest. A difference of
-/// two is left alone, so that an operator's transfer is not undone, unless a node leads nothing.
-fn spread_leaders(view: &View) -> Option<Step> {
-    let mut leads: BTreeMap<NodeId, usize> =
-        view.nodes.keys().filter(|node| view.may_lead(**node)).map(|node| (*node, 0)).collect();
-    let leaders = view.groups.values().filter_map(|group| group.led.as_ref()).map(|led| led.leader);
-    for leader in leaders {
-        if let Some(count) = leads.get_mut(&leader) {
-            *count += 1;
-        }
-    }
-    let settled = view.groups.iter().filter_map(|(id, group)| {
-        let led = group.led.as_ref()?;
-        (!led.is_joint && led.voters == group.wanted).then_some((*id, led))
-    });
-    let moves = settled.flat_map(|(id, led)| {
-        let leads = &leads;
-        led.voters.iter().filter_map(move |to| {
-            let gain = match (leads.get(&led.leader), leads.get(to)) {
-                (Some(from), Some(to)) => {
-                    let gain_min = if *to == 0 { 2 } else { 3 };
-                    from.checked_sub(*to).filter(|gain| *gain >= gain_min)?
-                }
-                // A node that should not lead transfers to any that may.
-                (None, Some(to)) => usize::MAX - *to,
-                _ => return None,
-            };
-            led.has_caught_up(*to).then_some((gain, Step::Transfer { group: id, leader: led.leader, to: *to }))
-        })
-    });
-    // Of several with the same gain take the first, so that the same view always gives the same step.
-    moves
-        .fold(None, |best: Option<(usize, Step)>, next| match best {
-            Some(best) if best.0 >= next.0 => Some(best),
-            _ => Some(next),
-        })
-        .map(|(_, step)| step)
+/// Whether a step has to wait because a sale opens about now. What keeps a group safe does not wait.
+fn disturbs_opening(view: &View, id: GroupId, group: &SeenGroup, led: &Led, step: &Step) -> bool {
+    let is_lost = |node: &NodeId| view.is_ailing(*node) || group.hosts.get(node) != Some(&true);
+    let is_needed = led.is_joint || led.voters.len() < group.wanted.len() || led.voters.iter().any(is_lost);
+    // A node that joins or leaves takes or gives up its copy of the directory.
+    let is_joining = id == GroupId::DIRECTORY && matches!(step, Step::AddLearner { .. } | Step::RemoveLearner { .. });
+    view.calm.is_some() && !is_needed && !is_joining
+}
+
+/// Counts in the planned groups that are formed and follow the directory's rules, up to the first that is not.
+fn count_in(view: &View) -> Option<Step> {
+    let level = view.groups.get(&GroupId::DIRECTORY)?.led.as_ref()?.level;
+    let is_formed = |group: &SeenGroup| group.led.as_ref().is_some_and(|led| led.level >= level && led.has_history);
+    let planned = view.groups.iter().filter(|(id, _)| view.is_planned(**id));
+    let (last, _) = planned.take_while(|(_, group)| is_formed(group)).last()?;
+    Some(Step::CountIn { from: view.group_count, to: last.0 })
 }
 
 /// Marks leaving nodes as removed once no group needs them.
@@ -352,11 +360,16 @@ fn remove(view: &View, decision: &mut Decision) {
 /// Raises groups to the newest level that all nodes and clients support. The directory goes first, because nodes that
 /// join later must support its level.
 fn raise(view: &View, decision: &mut Decision) {
-    let Some(level_max) = view.level_max() else { return };
     let led = |group: GroupId| view.groups.get(&group).and_then(|group| group.led.as_ref());
     let directory = led(GroupId::DIRECTORY).map_or(1, |directory| directory.level);
     for &group in view.groups.keys() {
-        let to = if group == GroupId::DIRECTORY { level_max } else { level_max.min(directory) };
+        let to = match view.level_max() {
+            // Every node has shown that it follows the directory's level, also one that gives no answer now.
+            _ if view.is_planned(group) => directory,
+            Some(level_max) if group == GroupId::DIRECTORY => level_max,
+            Some(level_max) => level_max.min(directory),
+            None => continue,
+        };
         if let Some(led) = led(group).filter(|led| led.level < to || led.level > 1 && !led.has_history) {
             decision.steps.push(Step::Raise { group, to: to.max(led.level) });
         }

@@ -1,10 +1,12 @@
 //! The controller: moves groups and nodes to the state that the directory asks for.
 //!
 //! It runs on every node, and acts on the one that leads the directory. In each round it asks all nodes for their
-//! status, compares that with the directory ([`view`]), decides on a few steps ([`decide`]) and takes them. It keeps
+//! status, compares that with the directory ([`view`]), decides on a few steps ([`decide`], [`leaders`]) and takes them. It keeps
 //! nothing important between rounds, so the next leader of the directory can continue.
 
 mod decide;
+mod leaders;
+mod reasons;
 mod unfinished;
 mod view;
 
@@ -17,7 +19,8 @@ pub mod placing {
 
 use crate::group::Group;
 use crate::group::Groups;
-use crate::host::desired_placement::{ask_directory, read_desired_placement};
+use crate::host::access_service::ControllerNotes;
+use crate::host::desired_placement::{ask_directory, read_desired_placement, read_group_plan};
 use crate::peers::Peers;
 use crate::seams::Clock;
 use crate::types::NodeId;
@@ -68,6 +71,8 @@ pub(crate) struct Settings {
     pub(crate) group_count: u32,
     /// How long a showtime may stay unfinished before the controller finishes it.
     pub(crate) showtime_patience: Duration,
+    /// How long before and after an opening nothing moves.
+    pub(crate) calm: Duration,
 }
 
 /// The controller of one node.
@@ -77,7 +82,7 @@ pub(crate) struct Controller {
     peers: Arc<Peers>,
     clock: Arc<dyn Clock>,
     cluster: Arc<GrpcCluster>,
-    obstacles: watch::Sender<Vec<String>>,
+    notes: watch::Sender<ControllerNotes>,
     /// Since when this node has led the directory.
     leading_since: Option<Instant>,
     unfinished: Unfinished,
@@ -87,17 +92,19 @@ pub(crate) struct Controller {
 
 /// The most new obstacles that are logged at a time. There may be one for each group.
 const OBSTACLES_NAMED: usize = 8;
+/// How many moves are remembered for operators. The log has all.
+const MOVES_KEPT: usize = 20;
 
 impl Controller {
-    /// A controller that calls groups through `cluster`, and the channel with its current obstacles.
+    /// A controller that calls groups through `cluster`, and the channel with what it tells operators.
     pub(crate) fn new(
         settings: Settings,
         groups: Arc<Groups>,
         peers: Arc<Peers>,
         clock: Arc<dyn Clock>,
         cluster: Arc<GrpcCluster>,
-    ) -> (Self, watch::Receiver<Vec<String>>) {
-        let (obstacles, seen) = watch::channel(Vec::new());
+    ) -> (Self, watch::Receiver<ControllerNotes>) {
+        let (notes, seen) = watch::channel(ControllerNotes::default());
         (
             Self {
                 settings,
@@ -105,7 +112,7 @@ impl Controller {
                 peers,
                 clock,
                 cluster,
-                obstacles,
+                notes,
                 leading_since: None,
                 unfinished: Unfinished::default(),
                 idle_rounds: 0,
@@ -151,7 +158,7 @@ impl Controller {
         let Some(directory) = directory else {
             self.leading_since = None;
             self.unfinished.clear();
-            self.obstacles.send_replace(Vec::new());
+            self.notes.send_modify(|notes| notes.obstacles.clear());
             return BUSY_INTERVAL;
         };
         let leading_since = *self.leading_since.get_or_insert_with(Instant::now);
@@ -166,8 +173,9 @@ impl Controller {
         let everyone_answers = self.settings.founders.iter().all(|peer| view.answers(*peer));
         let may_place = everyone_answers || leading_since.elapsed() > FIRST_PLACEMENT_PATIENCE;
         let Decision { steps, obstacles } = decide::decide(&view, may_place);
-        let is_idle = steps.is_empty() && obstacles.is_empty();
-        self.obstacles.send_if_modified(|known| {
+        // Around an opening the nodes have better things to do than to be asked all the time.
+        let is_idle = steps.is_empty() && (obstacles.is_empty() || view.calm.is_some());
+        self.notes.send_if_modified(|ControllerNotes { obstacles: known, .. }| {
             let is_news = *known != obstacles;
             let new: Vec<&String> = obstacles.iter().filter(|obstacle| !known.contains(obstacle)).collect();
             for obstacle in new.iter().take(OBSTACLES_NAMED) {
@@ -187,23 +195,21 @@ impl Controller {
     async fn look(&self, directory: &Group) -> View {
         let desired = read_desired_placement(&directory.state);
         let directory_applied = directory.state.progress().next_index.saturating_sub(1);
-        let group_count = match ask_directory(&directory.state, &DirectoryQuery::Groups) {
-            Some(DirectoryAnswer::Groups(groups)) => u32::try_from(groups.len()).unwrap_or(u32::MAX),
-            _ => 0,
-        };
+        let plan = read_group_plan(&directory.state);
         let present = desired.nodes.iter().filter(|node| node.state != NodeState::Removed);
         let asked = present.map(|node| async {
             let id = node.node.0;
             Some((id, self.peers.status(id).await?))
         });
         let reports: BTreeMap<NodeId, v1::StatusResponse> = join_all(asked).await.into_iter().flatten().collect();
-        View::new(desired, &reports, group_count, directory_applied)
+        View::new(desired, &reports, &plan, directory_applied, (self.clock.now(), self.settings.calm))
     }
 
     async fn take(&self, view: &View, step: Step) {
         use v1::change_group_request::Step as Wire;
         let address = |node: NodeId| view.nodes.get(&node).map(|node| node.address.clone()).unwrap_or_default();
-        tracing::info!(%step, "the controller takes a step");
+        let moved = reasons::explain(view, &step);
+        tracing::info!(%step, why = moved.as_ref().map(|(_, why)| why.as_str()), "the controller takes a step");
         let (group, on, wire) = match step {
             Step::Place { group, voters, expected } => {
                 let voters = voters.into_iter().map(NodeNumber).collect();
@@ -219,6 +225,10 @@ impl Controller {
                 return self.tell_directory("remove a node", DirectoryCommand::SetNodeState(ask)).await;
             }
             Step::Raise { group, to } => return self.raise(group, to).await,
+            Step::CountIn { from, to } => {
+                let ask = SetGroups { expected_version: Some(from.into()), count: to };
+                return self.tell_directory("count groups in", DirectoryCommand::SetGroups(ask)).await;
+            }
             Step::Form { group, on, voters, placement } => {
                 let voters = voters.into_iter().map(|node| (node, address(node))).collect();
                 (group, on, Wire::Form(v1::Form { voters, placement }))
@@ -243,6 +253,11 @@ impl Controller {
         if let Err(error) = self.peers.change_group(on, group, wire).await {
             // If the step is still needed, the next round tries it again.
             tracing::info!(%group, node = on, error, "a step of the controller was not taken");
+        } else if let Some((what, why)) = moved {
+            self.notes.send_modify(|ControllerNotes { moves, .. }| {
+                moves.push(v1::Move { at: self.clock.now().0, group: group.0, what, why });
+                moves.drain(..moves.len().saturating_sub(MOVES_KEPT));
+            });
         }
     }
 

@@ -5,7 +5,9 @@ use crate::host::step_down::is_fit;
 use crate::host::steps::LAG_MAX;
 use crate::types::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
-use vestibule_engine::{GroupId, Level, NodeState};
+use std::time::Duration;
+use vestibule_cluster::placement::Zones;
+use vestibule_engine::{GroupId, GroupPlan, Level, NodeState, Timestamp};
 use vestibule_proto::v1;
 
 /// A node as the controller sees it.
@@ -44,6 +46,10 @@ pub(crate) struct Led {
     pub(crate) has_history: bool,
     /// The last entry that each other member is known to have. For members that answer, the last one applied.
     pub(crate) matched: BTreeMap<NodeId, u64>,
+    /// What its commands cost now, in microseconds of processor time a second.
+    pub(crate) cost: u64,
+    /// The announced opening of a sale that is nearest to now.
+    pub(crate) opening: Option<Timestamp>,
 }
 
 /// From this duration of a log sync on, in microseconds, a node can count as slow.
@@ -76,6 +82,8 @@ pub(crate) struct SeenGroup {
     pub(crate) led: Option<Led>,
     /// The nodes with a replica, and whether the group is formed there.
     pub(crate) hosts: BTreeMap<NodeId, bool>,
+    /// Whether it is kept for a hot sale.
+    pub(crate) is_kept: bool,
 }
 
 /// Everything that the controller bases its decisions on.
@@ -83,8 +91,11 @@ pub(crate) struct SeenGroup {
 pub(crate) struct View {
     pub(crate) nodes: BTreeMap<NodeId, SeenNode>,
     pub(crate) groups: BTreeMap<GroupId, SeenGroup>,
-    /// The number of shard groups in the directory.
+    /// The number of shard groups that get showtimes. Those behind them are planned.
     pub(crate) group_count: u32,
+    pub(crate) zones: Zones,
+    /// The group of a sale that opens about now, and for how much longer nothing moves because of it.
+    pub(crate) calm: Option<(GroupId, Duration)>,
     /// The last entry of the directory that this node has applied.
     pub(crate) directory_applied: u64,
 }
@@ -94,8 +105,9 @@ impl View {
     pub(crate) fn new(
         desired: DesiredPlacement,
         reports: &BTreeMap<NodeId, v1::StatusResponse>,
-        group_count: u32,
+        plan: &GroupPlan,
         directory_applied: u64,
+        (now, calm): (Timestamp, Duration),
     ) -> Self {
         let slow = slow_nodes(reports);
         let seen_node = |record: vestibule_engine::NodeRecord| {
@@ -113,8 +125,11 @@ impl View {
             (record.node.0, seen)
         };
         let nodes = desired.nodes.into_iter().map(seen_node).collect();
-        let mut groups: BTreeMap<GroupId, SeenGroup> =
-            (0..=group_count).map(|group| (GroupId(group), SeenGroup::default())).collect();
+        let seen_group = |id| {
+            let is_kept = plan.kept.get(&id).is_some_and(|kept| kept.until > now);
+            (id, SeenGroup { is_kept, ..SeenGroup::default() })
+        };
+        let mut groups: BTreeMap<GroupId, SeenGroup> = (0..=plan.planned).map(GroupId).map(seen_group).collect();
         for (id, placement) in desired.placements {
             let group = groups.entry(id).or_default();
             group.wanted = placement.voters.iter().map(|voter| voter.0).collect();
@@ -138,7 +153,24 @@ impl View {
                 }
             }
         }
-        Self { nodes, groups, group_count, directory_applied }
+        let calm_left = |(id, group): (&GroupId, &SeenGroup)| {
+            let opening = group.led.as_ref()?.opening?;
+            let apart = Duration::from_millis(opening.0.abs_diff(now.0));
+            (apart < calm).then(|| (*id, if opening > now { calm + apart } else { calm - apart }))
+        };
+        let calm = groups.iter().filter_map(calm_left).max_by_key(|(_, left)| *left);
+        let (group_count, zones) = (plan.count, Zones::of(reports.values()));
+        Self { nodes, groups, group_count, zones, calm, directory_applied }
+    }
+
+    /// Whether a group gets no showtimes yet.
+    pub(crate) fn is_planned(&self, group: GroupId) -> bool {
+        group.0 > self.group_count
+    }
+
+    /// Whether a node is lost, or cannot do its work.
+    pub(crate) fn is_ailing(&self, node: NodeId) -> bool {
+        !self.nodes.get(&node).is_some_and(|node| node.answers && node.is_fit)
     }
 
     /// Nodes that may keep their replicas.
@@ -206,6 +238,8 @@ fn led(leader: NodeId, status: &v1::GroupStatus) -> Option<Led> {
         level: status.level.max(1),
         has_history: status.history != 0,
         matched,
+        cost: status.cost_micros,
+        opening: status.opening.map(Timestamp),
     })
 }
 
@@ -231,9 +265,22 @@ mod tests {
             (node, v1::StatusResponse { node, groups: vec![status], ..v1::StatusResponse::default() })
         };
         let reports = [report(1, 5_000), report(2, 4_990), report(3, 1_200)].into();
-        let view = View::new(DesiredPlacement::default(), &reports, 1, 0);
+        let view = View::new(DesiredPlacement::default(), &reports, &GroupPlan::default(), 0, Default::default());
         let led = view.groups[&GroupId(1)].led.as_ref().expect("it is led");
         assert_eq!([1, 2, 3].map(|node| led.has_caught_up(node)), [true, true, false]);
+    }
+
+    #[test]
+    fn it_is_calm_from_some_minutes_before_an_opening_until_as_many_after() {
+        let left = |minute: u64| {
+            let (membership, opening) = (Some(v1::LogId::default()), Some(600_000));
+            let groups = vec![v1::GroupStatus { group: 1, leader: 1, membership, opening, ..Default::default() }];
+            let reports = [(1, v1::StatusResponse { node: 1, groups, ..Default::default() })].into();
+            let time = (Timestamp(minute * 60_000), Duration::from_secs(300));
+            let view = View::new(DesiredPlacement::default(), &reports, &GroupPlan::default(), 0, time);
+            view.calm.map(|(_, left)| left.as_secs() / 60)
+        };
+        assert_eq!([5, 6, 10, 14, 15].map(left), [None, Some(9), Some(5), Some(1), None]);
     }
 
     #[test]

@@ -28,7 +28,7 @@ use openraft::raft::AppendEntriesRequest;
 use openraft::{Instant as _, Raft, ReadPolicy, ServerState};
 use proposer::{Crowds, Proposal, Proposed, Stamps, propose, tick};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, RwLock};
 use std::time::Duration;
 use tokio::sync::{oneshot, watch};
@@ -65,6 +65,7 @@ pub(crate) struct Group {
     pub(crate) log: WalGroup,
     proposals: Arc<ProposalQueue<Proposal>>,
     pub(crate) quiescence: Quiescence,
+    is_timer_running: AtomicBool,
     heard: Heard,
     caught_up: Mutex<CaughtUp>,
     /// How many attempts of this node to form the group have started and were not refused.
@@ -127,6 +128,7 @@ impl Group {
             log,
             proposals,
             quiescence,
+            is_timer_running: AtomicBool::new(true),
             heard,
             caught_up,
             forming,
@@ -200,11 +202,15 @@ impl Group {
     /// The leader, if it is confirmed: within `span` this node must have heard from it or, if this node leads, from a
     /// majority. Raft itself still names a leader that has gone silent.
     pub(crate) fn confirmed_leader(&self, span: Duration) -> Option<NodeId> {
-        let metrics = self.raft.metrics().borrow_watched().clone();
-        let leader = metrics.current_leader?;
+        let (leader, is_alone, acked) = {
+            let metrics = self.raft.metrics();
+            let metrics = metrics.borrow_watched();
+            let is_alone = metrics.membership_config.membership().voter_ids().count() == 1;
+            (metrics.current_leader?, is_alone, metrics.last_quorum_acked)
+        };
         let is_there = if leader == self.node {
-            metrics.membership_config.membership().voter_ids().count() == 1
-                || metrics.last_quorum_acked.is_some_and(|acked| acked.elapsed() < span)
+            is_alone
+                || acked.is_some_and(|acked| acked.elapsed() < span)
                 || self.quiescence.agreed_ago(Instant::now()).is_some_and(|agreed| agreed < span)
         } else {
             self.heard.is_within(span)
@@ -331,7 +337,11 @@ impl Group {
 
     /// Stops the group's own timer while the group is quiescent, and starts it again after that.
     pub(crate) fn update_timer(&self, now: Instant) {
-        self.raft.runtime_config().tick(!self.is_quiescent(now));
+        let runs = !self.is_quiescent(now);
+        // Every call wakes a task of openraft, also if it changes nothing.
+        if self.is_timer_running.swap(runs, Ordering::Relaxed) != runs {
+            self.raft.runtime_config().tick(runs);
+        }
     }
 
     /// Tells openraft that there is a leader, which it did not hear while the group was quiescent. Call this before

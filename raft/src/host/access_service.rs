@@ -67,6 +67,15 @@ const BACKUP_PATIENCE: Duration = Duration::from_secs(30);
 /// How long to wait, while a checkpoint is being read, before trying again.
 const PINNED_PAUSE: Duration = Duration::from_millis(50);
 
+/// What the controller on this node tells operators.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct ControllerNotes {
+    /// What stops it.
+    pub(crate) obstacles: Vec<String>,
+    /// What it has moved last, the oldest first.
+    pub(crate) moves: Vec<v1::Move>,
+}
+
 pub(crate) struct AccessService {
     /// The cluster's name.
     pub(crate) cluster: String,
@@ -84,8 +93,9 @@ pub(crate) struct AccessService {
     pub(crate) guard: Guard,
     /// The number of sessions so far.
     pub(crate) sessions: AtomicU64,
-    /// What stops the controller on this node.
-    pub(crate) obstacles: watch::Receiver<Vec<String>>,
+    pub(crate) notes: watch::Receiver<ControllerNotes>,
+    /// The node's zone, or nothing.
+    pub(crate) zone: String,
     pub(crate) clients: Arc<Clients>,
     pub(crate) forwarding: Arc<Forwarding>,
 }
@@ -518,6 +528,7 @@ impl Access for AccessService {
         let (disk_free_bytes, disk_size_bytes) = self.wal.room();
         let (measured, memory) = self.memory.own();
         let (terms, now) = (self.peers.connector().terms(), self.clock_watch.told(&*self.clock));
+        let ControllerNotes { obstacles, moves } = self.notes.borrow().clone();
         Ok(Response::new(v1::StatusResponse {
             node: self.peers.roster().own(),
             cluster: self.cluster.clone(),
@@ -526,7 +537,9 @@ impl Access for AccessService {
             incarnation: format!("{:032x}", self.peers.roster().incarnation()),
             clock_ahead_ms: clock.ahead_ms,
             clock_is_wild: clock.is_wild,
-            obstacles: self.obstacles.borrow().clone(),
+            obstacles,
+            moves,
+            zone: self.zone.clone(),
             disk_full: *self.wal.watch_full().borrow(),
             log_sync_micros: self.wal.stats().sync_mean_nanos / 1_000,
             level_max: self.program_level,
@@ -591,6 +604,7 @@ impl AccessService {
         let stored = &metrics.membership_config;
         let membership = stored.membership();
         let progress = group.state.progress();
+        let (now, leads) = (self.clock_watch.told(&*self.clock), metrics.current_leader == Some(group.node));
         let heard = metrics.heartbeat.unwrap_or_default();
         let agreed_ago = group.quiescence.agreed_ago(Instant::now());
         let follower = |(node, matched): (u64, Option<LogId>)| v1::Follower {
@@ -624,7 +638,9 @@ impl AccessService {
             level: progress.level,
             history: progress.history,
             is_late: group.lateness(TOUCH_MAX).is_some(),
-            time_ahead_ms: group.state.log_time().0.saturating_sub(self.clock_watch.told(&*self.clock).0),
+            time_ahead_ms: group.state.log_time().0.saturating_sub(now.0),
+            cost_micros: group.state.cost_micros(now),
+            opening: leads.then(|| group.state.opening_near(now)).flatten().map(|opening| opening.0),
         }
     }
 }

@@ -4,7 +4,8 @@ use crate::state::GroupState;
 use crate::types::NodeId;
 use std::collections::BTreeMap;
 use vestibule_engine::{
-    Directory, DirectoryAnswer, DirectoryQuery, GroupId, NodeNumber, NodeRecord, PlacementRecord, StateMachine, codec,
+    Directory, DirectoryAnswer, DirectoryQuery, GroupId, GroupPlan, NodeNumber, NodeRecord, PlacementRecord,
+    StateMachine, codec,
 };
 
 /// The directory's nodes and placements, as applied on this node.
@@ -30,6 +31,14 @@ pub(crate) fn read_desired_placement(state: &GroupState) -> DesiredPlacement {
         desired.placements = placements.into_iter().map(|placement| (placement.group, placement)).collect();
     }
     desired
+}
+
+/// Reads from the directory, as applied on this node, which groups there are.
+pub(crate) fn read_group_plan(state: &GroupState) -> GroupPlan {
+    match ask_directory(state, &DirectoryQuery::GroupPlan) {
+        Some(DirectoryAnswer::GroupPlan(plan)) => plan,
+        _ => GroupPlan::default(),
+    }
 }
 
 impl DesiredPlacement {

@@ -10,6 +10,7 @@
 //!   does not vote yet.
 //! - [`memory_watch`]: which nodes run short of memory, and what is refused then.
 //! - [`log_retention`]: how much of the log is kept. [`reporter`]: logs which nodes were lost and found, and who leads.
+//! - [`tidying`]: lets idle groups forget what has expired, and pack what is old.
 
 pub(crate) mod access_service;
 pub(crate) mod clients;
@@ -23,5 +24,6 @@ pub(crate) mod replicas;
 pub(crate) mod reporter;
 pub(crate) mod step_down;
 pub(crate) mod steps;
+pub(crate) mod tidying;
 mod transitions;
 pub(crate) mod unsettled;

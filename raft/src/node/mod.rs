@@ -9,11 +9,11 @@ mod registration;
 pub(crate) mod tests;
 
 use crate::checkpoint::Checkpoints;
-pub use crate::config::{Bounds, NodeConfig, NodeSeams, StartError, Timing, Version};
+pub use crate::config::{Bounds, NodeConfig, NodeOptions, NodeSeams, StartError, Timing, Version};
 use crate::controller::{Controller, Settings};
 use crate::group::Groups;
 use crate::group::Shared;
-use crate::host::access_service::AccessService;
+use crate::host::access_service::{AccessService, ControllerNotes};
 use crate::host::clients::Clients;
 use crate::host::consensus_service::ConsensusService;
 use crate::host::forwarding::Forwarding;
@@ -23,6 +23,7 @@ use crate::host::memory_watch::MemoryWatch;
 use crate::host::replicas::Replicas;
 use crate::host::reporter::{self, Outlook, WayIn};
 use crate::host::step_down::{self, StepDown};
+use crate::host::tidying::keep_tidy;
 use crate::host::unsettled::{self, Settling, Unsettled};
 use crate::instruments::{Instruments, TimedStore};
 use crate::node::formation::form_directory;
@@ -34,8 +35,8 @@ use crate::peers::ages::Ages;
 use crate::peers::clock_watch::ClockWatch;
 use crate::peers::guard::Guard;
 use crate::peers::roster::Roster;
+use crate::seams::Connector;
 use crate::seams::{CALLS_GIVEN_UP_MAX, CONNECTION_WINDOW_LEN, STREAM_WINDOW_LEN};
-use crate::seams::{Connector, MemoryMeter, Unmeasured};
 use crate::state::GroupState;
 use crate::stop;
 use crate::types::NodeId;
@@ -102,13 +103,12 @@ impl Node {
         I: Stream<Item = io::Result<S>> + Send + 'static,
         S: AsyncRead + AsyncWrite + Connected + Unpin + Send + 'static,
     {
-        Self::start_measured(Arc::new(Unmeasured), version, config, seams, incoming).await
+        Self::start_with(NodeOptions { version, ..NodeOptions::default() }, config, seams, incoming).await
     }
 
-    /// The same, with a meter of the node's memory. Without one, the node never runs short.
-    pub async fn start_measured<I, S>(
-        meter: Arc<dyn MemoryMeter>,
-        version: Version,
+    /// The same with more settings.
+    pub async fn start_with<I, S>(
+        options: NodeOptions,
         config: NodeConfig,
         seams: NodeSeams,
         incoming: I,
@@ -117,29 +117,28 @@ impl Node {
         I: Stream<Item = io::Result<S>> + Send + 'static,
         S: AsyncRead + AsyncWrite + Connected + Unpin + Send + 'static,
     {
-        Self::boxed(meter, version, config, seams, erased(incoming)).await
+        Self::boxed(options, config, seams, erased(incoming)).await
     }
 
     /// An `async fn` is compiled in the crate that awaits it. Behind this box that is this crate, once.
     fn boxed(
-        meter: Arc<dyn MemoryMeter>,
-        version: Version,
+        options: NodeOptions,
         config: NodeConfig,
         seams: NodeSeams,
         incoming: Incoming,
     ) -> BoxFuture<'static, Result<Self, StartError>> {
-        Box::pin(Self::open(meter, version, config, seams, incoming))
+        Box::pin(Self::open(options, config, seams, incoming))
     }
 
     async fn open(
-        meter: Arc<dyn MemoryMeter>,
-        version: Version,
+        options: NodeOptions,
         config: NodeConfig,
         seams: NodeSeams,
         incoming: Incoming,
     ) -> Result<Self, StartError> {
-        let Version { level: program_level, client_memory } = version;
+        let program_level = options.version.level;
         config.check()?;
+        options.check()?;
         let raft_config = config.raft_config()?;
         let owner = seams.owner;
         let (wal, recovery) = Wal::open(seams.disk, owner, config.wal.clone(), &*seams.spawner).await?;
@@ -182,7 +181,7 @@ impl Node {
             peers,
             groups: Arc::new(Groups::default()),
             transitions: Arc::default(),
-            memory: Arc::new(MemoryWatch::new(config.id, meter)),
+            memory: Arc::new(MemoryWatch::new(config.id, options.meter.clone())),
             shared,
             stop: follower,
             fail,
@@ -199,7 +198,7 @@ impl Node {
             }
             return Err(error);
         }
-        let server = start_parts(&config, &replicas, client_memory, seams.connector, incoming);
+        let server = start_parts(&config, &replicas, &options, seams.connector, incoming);
         Ok(Self { config, replicas, stop, failed, server: Mutex::new(Some(server)), recovery })
     }
 
@@ -280,7 +279,7 @@ impl Node {
 fn start_parts(
     config: &NodeConfig,
     replicas: &Replicas,
-    client_memory: Duration,
+    options: &NodeOptions,
     connector: Arc<dyn Connector>,
     incoming: Incoming,
 ) -> Server {
@@ -312,10 +311,10 @@ fn start_parts(
         founders: founders.clone(),
         group_count: config.groups,
         showtime_patience: config.showtime_patience,
+        calm: options.calm,
     };
-    let (controller, obstacles) =
-        Controller::new(settings, groups.clone(), peers.clone(), clock.clone(), cluster.clone());
-    let server = serve(config, replicas, client_memory, heartbeats.clone(), obstacles, incoming);
+    let (controller, notes) = Controller::new(settings, groups.clone(), peers.clone(), clock.clone(), cluster.clone());
+    let server = serve(config, replicas, options, heartbeats.clone(), notes, incoming);
 
     let run = |name, task: BoxFuture<'static, ()>| supervise(fail.clone(), name, task);
     run("watch over the clock", clock_watch.clone().run(peers.clone(), clock.clone(), stop.clone()).boxed());
@@ -333,6 +332,7 @@ fn start_parts(
     let formation = form_directory(config.clone(), groups.clone(), unsettled);
     run("formation of the directory", stop.clone().bound(formation).boxed());
     run("registration", stop.clone().bound(register(config.clone(), peers.clone(), cluster)).boxed());
+    run("tidying", stop.clone().bound(keep_tidy(groups.clone(), clock.clone(), options.pack_after)).boxed());
     let step_down = StepDown { wal: wal.clone(), clock, clock_watch, groups: groups.clone(), peers: peers.clone() };
     run("step-down", stop.clone().bound(step_down.run()).boxed());
     run("controller", stop.clone().bound(controller.run()).boxed());
@@ -363,9 +363,9 @@ fn supervise(fail: watch::Sender<Option<String>>, name: &'static str, task: BoxF
 fn serve(
     config: &NodeConfig,
     replicas: &Replicas,
-    client_memory: Duration,
+    options: &NodeOptions,
     heartbeats: Arc<Heartbeats>,
-    obstacles: watch::Receiver<Vec<String>>,
+    notes: watch::Receiver<ControllerNotes>,
     incoming: Incoming,
 ) -> Server {
     let tls = config.tls.clone();
@@ -392,8 +392,9 @@ fn serve(
         stop: replicas.stop.clone(),
         guard,
         sessions: AtomicU64::new(0),
-        obstacles,
-        clients: Arc::new(Clients::new(client_memory, has_served)),
+        notes,
+        zone: options.zone.clone().unwrap_or_default(),
+        clients: Arc::new(Clients::new(options.version.client_memory, has_served)),
         forwarding: Arc::new(Forwarding::new(
             replicas.program_level,
             replicas.peers.clone(),

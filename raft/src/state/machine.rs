@@ -21,6 +21,9 @@ pub(crate) trait Machine: Send + Sync {
     fn look_on(&self, at: Option<Timestamp>, rest: Unfinished) -> Looked;
     fn now(&self) -> Timestamp;
     fn next_due(&self) -> Option<Timestamp>;
+    fn has_expired(&self, at: Timestamp) -> bool;
+    fn tidy(&mut self, before: Timestamp) -> bool;
+    fn opening_near(&self, at: Timestamp) -> Option<Timestamp>;
     fn last_sequence(&self) -> Sequence;
     fn events(&self, from: Sequence, count_max: usize) -> Result<Unencoded<Vec<Bytes>>, Sequence>;
     fn drain_dirty(&mut self) -> DirtyRows;
@@ -98,6 +101,18 @@ impl<M: StateMachine> Machine for Typed<M> {
 
     fn next_due(&self) -> Option<Timestamp> {
         self.machine.next_due()
+    }
+
+    fn has_expired(&self, at: Timestamp) -> bool {
+        self.machine.has_expired(at)
+    }
+
+    fn tidy(&mut self, before: Timestamp) -> bool {
+        self.machine.tidy(before)
+    }
+
+    fn opening_near(&self, at: Timestamp) -> Option<Timestamp> {
+        self.machine.opening_near(at)
     }
 
     fn last_sequence(&self) -> Sequence {

@@ -1,5 +1,6 @@
 //! The applied state of a group: its machine, and the last log entry applied to it.
 
+mod cost;
 pub(crate) mod machine;
 mod seat_maps;
 
@@ -9,6 +10,7 @@ use bytes::Bytes;
 use std::io;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock, RwLock, RwLockReadGuard, RwLockWriteGuard};
+use std::time::Duration;
 use tokio::sync::{Notify, Semaphore, watch};
 use vestibule_engine::{DirtyRows, GroupId, Growth, Level, Sequence, Timestamp};
 
@@ -17,6 +19,14 @@ use vestibule_engine::{DirtyRows, GroupId, Growth, Level, Sequence, Timestamp};
 const COMMANDS_A_SLICE: usize = 512;
 /// The most events copied at once. Applying waits meanwhile.
 const EVENTS_A_LOOK: usize = 64;
+
+/// What has not changed for so long is packed, unless a node is told otherwise.
+pub(crate) const PACK_AFTER: Duration = Duration::from_secs(7 * 24 * 60 * 60);
+
+/// The time that was so long before `now`.
+pub(crate) fn earlier(now: Timestamp, by: Duration) -> Timestamp {
+    Timestamp(now.0.saturating_sub(u64::try_from(by.as_millis()).unwrap_or(u64::MAX)))
+}
 
 /// How far this node has applied a group's log.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -91,6 +101,7 @@ pub(crate) struct Applied {
     pub(crate) last: Option<LogId>,
     pub(crate) membership: StoredMembership,
     backlog: Backlog,
+    cost: cost::Cost,
 }
 
 /// Changes that were taken from the machine and are not written yet.
@@ -103,7 +114,7 @@ struct Backlog {
 
 impl Applied {
     pub(crate) fn new(machine: Box<dyn Machine>, last: Option<LogId>, membership: StoredMembership) -> Self {
-        Self { machine, last, membership, backlog: Backlog::default() }
+        Self { machine, last, membership, backlog: Backlog::default(), cost: cost::Cost::default() }
     }
 
     /// Counts the commands, and takes the changes from the machine once there were [`COMMANDS_A_SLICE`].
@@ -257,6 +268,26 @@ impl GroupState {
         self.read().machine.now()
     }
 
+    /// The processor time that the commands of the last seconds take on all nodes, in microseconds a second.
+    pub(crate) fn cost_micros(&self, now: Timestamp) -> u64 {
+        self.read().cost.micros_a_second(now)
+    }
+
+    /// The announced opening of a sale that is nearest to now.
+    pub(crate) fn opening_near(&self, now: Timestamp) -> Option<Timestamp> {
+        self.read().machine.opening_near(now)
+    }
+
+    /// Whether a tick at this time would forget replies or events.
+    pub(crate) fn has_expired(&self, at: Timestamp) -> bool {
+        self.read().machine.has_expired(at)
+    }
+
+    /// Takes a short step in packing what has not changed since `before`. Returns whether there is another.
+    pub(crate) fn tidy(&self, before: Timestamp) -> bool {
+        self.write().machine.tidy(before)
+    }
+
     pub(crate) fn rows(&self) -> Vec<vestibule_engine::Row> {
         self.read().machine.rows()
     }
@@ -284,6 +315,8 @@ impl GroupState {
             }
         };
         applied.last = Some(entry.log_id);
+        let at = applied.machine.now();
+        applied.cost.add_entry(at, replies.0.len());
         if self.dirt.get().is_some() {
             applied.note_changes(replies.0.len());
         }

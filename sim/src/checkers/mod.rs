@@ -20,6 +20,7 @@ pub mod delivered;
 pub mod draw;
 pub mod durability;
 pub mod elections;
+pub mod formed;
 pub mod inventory;
 pub mod kept;
 pub mod line;

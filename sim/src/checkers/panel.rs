@@ -3,9 +3,9 @@
 use super::checker::Checker;
 use super::look::Look;
 use super::{
-    acknowledged, admitted, agreement, audits, chains, contract, delivered, draw, durability, elections, inventory,
-    kept, line, linearizable, log_time, logs, money, monotony, one_answer, one_holder, outcomes, owners, paid_once,
-    provider, reads, replay, seats, served, tickets, views, waitlist,
+    acknowledged, admitted, agreement, audits, chains, contract, delivered, draw, durability, elections, formed,
+    inventory, kept, line, linearizable, log_time, logs, money, monotony, one_answer, one_holder, outcomes, owners,
+    paid_once, provider, reads, replay, seats, served, tickets, views, waitlist,
 };
 use crate::moment::Moment;
 use crate::player::Player;
@@ -52,6 +52,7 @@ pub fn all() -> Panel {
         Box::new(elections::Elections::default()),
         Box::new(logs::Logs::default()),
         Box::new(log_time::LogTime),
+        Box::new(formed::Formed::default()),
         Box::new(monotony::Monotony::default()),
         Box::new(acknowledged::Acknowledged),
         Box::new(agreement::Agreement::default()),

@@ -91,6 +91,7 @@ fn is_there(answer: &DirectoryAnswer) -> bool {
         DirectoryAnswer::Draft(draft) => draft.is_some(),
         DirectoryAnswer::AccessibleHours(hours) => hours.is_some(),
         DirectoryAnswer::Billing(billing) => billing.is_some(),
+        DirectoryAnswer::Company(company) => company.is_some(),
         DirectoryAnswer::Events { .. }
         | DirectoryAnswer::Profiles(_)
         | DirectoryAnswer::Level(_)
@@ -98,6 +99,7 @@ fn is_there(answer: &DirectoryAnswer) -> bool {
         | DirectoryAnswer::Starts(_)
         | DirectoryAnswer::Showtimes(_)
         | DirectoryAnswer::Groups(_)
+        | DirectoryAnswer::GroupPlan(_)
         | DirectoryAnswer::TokenKeys { .. }
         | DirectoryAnswer::PassKeys(_)
         | DirectoryAnswer::Organisations(_)

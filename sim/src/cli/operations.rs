@@ -21,6 +21,8 @@ const BY_OTHERS: &[&str] = &[
     // By operators, and by whoever follows their link.
     "PutSignIn",
     "TakeSignIn",
+    // By operators; what it comes to is counted under `faults`.
+    "PlanGroups",
     // By gateways, for organisers who plan a sale.
     "PutDraft",
     "PublishDraft",

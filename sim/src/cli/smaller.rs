@@ -53,6 +53,7 @@ fn fewer(script: &Script, plan: &Plan) -> Vec<Candidate> {
         ("relays", options.relays, 0),
         ("showtimes", options.showtimes, 1),
         ("groups", options.groups as usize, 1),
+        ("zones", options.zones as usize, 0),
         ("nodes", options.nodes as usize, 3),
         ("spares", options.spares as usize, 0),
     ];

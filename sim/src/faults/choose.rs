@@ -142,6 +142,7 @@ fn amount(kind: Kind, dice: &mut Dice) -> Option<i64> {
 fn span(kind: Kind) -> Option<RangeInclusive<u64>> {
     Some(match kind {
         Kind::Kill | Kind::PowerCut => 20..=3_000,
+        Kind::ZoneLoss => 500..=6_000,
         Kind::LongOutage => 5_000..=12_000,
         Kind::Partition | Kind::PartitionOneWay => 100..=5_000,
         Kind::Loss | Kind::Delay | Kind::SlowSync => 200..=4_000,

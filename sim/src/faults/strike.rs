@@ -104,6 +104,19 @@ impl Faults {
                 self.later(span, Heal::Boot(node), plant);
                 plant.tally.happened(kind);
             }
+            Kind::ZoneLoss => {
+                let is_there = |other: &NodeId| {
+                    *other == node || machine.zone().is_some() && plant.machines[other].zone() == machine.zone()
+                };
+                let lost = Some(plant.nodes_up().into_iter().filter(is_there).collect::<Vec<_>>())
+                    .filter(|lost| !lost.is_empty())?;
+                for &node in &lost {
+                    plant.cut_power(node);
+                    self.later(span, Heal::Boot(node), plant);
+                }
+                plant.tally.happened(kind);
+                return Some(format!("nodes {lost:?}"));
+            }
             Kind::KillInWrite | Kind::PowerCutInWrite => return Some(set_fuses(fault, kind, dice, plant)),
             Kind::Stall => {
                 let name = host_name(node);
@@ -232,6 +245,7 @@ impl Faults {
             Kind::RollingRestart => self.rolling = Some(Rolling { left: plant.members(), turn: None }),
             _ if plant.operator.is_busy() => return None,
             Kind::AddNode => return self.add_node(kind, plant),
+            Kind::AddGroup => plant.operator.add_group(plant.groups_max),
             Kind::Overload => plant.operator.flood(fault.group?),
             _ => plant.operator.rebalance(),
         }

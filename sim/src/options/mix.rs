@@ -43,7 +43,8 @@ impl Mix {
     /// Draws some of all kinds; in a few runs none.
     pub fn draw(dice: &mut Dice) -> Self {
         let share = *dice.weighted(&[(0, 1), (10, 4), (25, 4), (60, 1)]);
-        let weights = KINDS.iter().filter(|_| dice.percent(share)).map(|(kind, _, weight)| (*kind, *weight)).collect();
+        let drawn = KINDS.iter().filter(|(kind, ..)| !kind.is_of_growth() && dice.percent(share));
+        let weights = drawn.map(|(kind, _, weight)| (*kind, *weight)).collect();
         Self { weights, gap_max: dice.millis(400..=3_000), script: Vec::new(), edge: None }
     }
 
@@ -60,6 +61,15 @@ impl Mix {
             self.weights.retain(|(known, _)| known != kind);
             self.weights.push((*kind, 12));
         }
+    }
+
+    /// Lets nodes, zones and groups come and go, whatever else goes wrong.
+    pub(crate) fn add_growth(&mut self) {
+        let is_wanted =
+            |kind: Kind| kind.is_of_growth() || matches!(kind, Kind::AddNode | Kind::RemoveNode | Kind::Rebalance);
+        self.weights.retain(|(kind, _)| !is_wanted(*kind));
+        self.weights
+            .extend(KINDS.iter().filter(|(kind, ..)| is_wanted(*kind)).map(|(kind, _, weight)| (*kind, *weight)));
     }
 
     /// Every kind that the run has.

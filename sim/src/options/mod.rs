@@ -123,6 +123,12 @@ impl Upgrade {
 /// One seed in this many has relays. Those seeds are odd, so they target no edge, which would need small segments.
 pub(crate) const RELAYS_EVERY: u64 = 10;
 
+/// In one seed of this many the cluster grows, and in every seed from [`GROWTH_FROM`] on.
+const GROWTH_EVERY: u64 = 5;
+const GROWTH_FROM: u64 = 1_000_000;
+/// The most groups that a run adds.
+pub(crate) const GROUPS_ADDED_MAX: u32 = 4;
+
 /// The fewest requests that must be under way when gateways are stopped, in total, for a run to prove anything.
 const DRAINED_MIN: u64 = 5;
 
@@ -187,6 +193,10 @@ pub struct Options {
     pub base_skew_ms: Vec<i64>,
     /// Shard groups, the directory not counted.
     pub groups: u32,
+    /// The zones that the founding nodes are in by turns. Spare machines bring one more. With 0, no node names a zone.
+    pub zones: u64,
+    /// Whether more shows come and go, groups are kept for them, and every other node packs at once what has not changed.
+    pub grows: bool,
     /// Showtimes on sale.
     pub showtimes: usize,
     /// Seats of the venue that all showtimes are in.
@@ -260,6 +270,8 @@ impl Options {
             spares_join: false,
             base_skew_ms: Vec::new(),
             groups: u32::try_from(dice.within(1..=3)).unwrap_or(1),
+            zones: 0,
+            grows: seed % GROWTH_EVERY == 2 || seed >= GROWTH_FROM,
             showtimes: dice.within(1..=SHOWTIMES_MAX as u64) as usize,
             seats: *dice.pick(&[60, 120, 300]),
             gateways: dice.within(1..=2) as usize,
@@ -293,6 +305,10 @@ impl Options {
         if seed % RELAYS_EVERY == 1 {
             options.set_relays(Dice::new(seed, "number of relays").within(2..=3) as usize);
         }
+        if options.grows {
+            options.zones = Dice::new(seed, "zones").within(2..=3);
+            options.faults.add_growth();
+        }
         options.faults.draw_edge(seed);
         if options.faults.edge.is_some() {
             // Frequent purges and snapshots make a node pass the edge sooner.
@@ -315,6 +331,12 @@ impl Options {
         let mut skew = || dice.within(0..=2 * far) as i64 - far as i64;
         options.base_skew_ms = (0..options.nodes + options.spares).map(|_| skew()).collect();
         options
+    }
+
+    /// The zone of a node.
+    pub(crate) fn zone(&self, node: u64) -> Option<String> {
+        let zones = if node <= self.nodes { self.zones } else { self.zones + 1 };
+        (self.zones > 0).then(|| format!("zone-{}", (node - 1) % zones + 1))
     }
 
     /// Sets the number of relays, and makes room for their longest commands.
@@ -413,6 +435,9 @@ impl fmt::Display for Options {
                 "  upgrade: from level {from} to {LEVEL_MAX}, a node at a time, up to {gap_max:?} apart, {back} % \
                  back; clients count for {client_memory:?}"
             )?;
+        }
+        if self.zones > 0 {
+            writeln!(f, "  zones: {}, and one more of spare machines", self.zones)?;
         }
         if self.relays > 0 {
             writeln!(f, "  relays: {}", self.relays)?;

@@ -46,7 +46,6 @@ const MISHAPS: [Mishap; 7] = [
 /// The relays of a run. Most runs have none.
 pub(crate) struct Relays {
     count: usize,
-    groups: u32,
     outside: Arc<Mutex<Outside>>,
     dice: Dice,
     trace: Trace,
@@ -82,9 +81,9 @@ impl Relays {
             });
         }
         let (mishap_at, moods_until, heals, leased, arrived, counts) = Default::default();
-        let (count, groups, dice) = (options.relays, options.groups, Dice::new(options.seed, "relays"));
+        let (count, dice) = (options.relays, Dice::new(options.seed, "relays"));
         let turn = (options.seed / RELAYS_EVERY % MISHAPS.len() as u64) as usize;
-        Self { count, groups, outside, dice, trace, turn, mishap_at, moods_until, heals, leased, arrived, counts }
+        Self { count, outside, dice, trace, turn, mishap_at, moods_until, heals, leased, arrived, counts }
     }
 
     /// Changes the moods of receivers, and prepares the next mishap.
@@ -198,7 +197,7 @@ impl Relays {
     }
 
     /// Whether every event of every shard is acknowledged, and nothing is parked.
-    pub(crate) fn are_done(&self, plant: &Plant) -> bool {
+    pub(crate) fn are_done(&self, plant: &Plant, groups: u32) -> bool {
         let is_done = |sink: &SinkView| sink.waits_since.is_none() && sink.parked == 0;
         let query = ShardQuery::Sinks(Some(SINK.to_owned()));
         let is_served = |group| {
@@ -207,7 +206,7 @@ impl Relays {
                 |replica| matches!(replica.ask(&query), Ok(ShardAnswer::Sinks(view)) if view.sinks.iter().any(is_done)),
             )
         };
-        (1..=self.groups).all(is_served)
+        (1..=groups).all(is_served)
     }
 
     /// How often each mishap came, how many deliveries arrived and were repeated, and how often a sink was leased, taken

@@ -58,6 +58,9 @@ pub(crate) const SETTINGS: &[Setting] = &[
         plan.options.spares = number(value, 0..=16)?
     }),
     setting!("groups", "1", "shard groups, 1 to 8", |plan, value| plan.options.groups = number(value, 1..=8)? as u32),
+    setting!("zones", "0", "0 to 7: the nodes are in them by turns, and spare machines in one more", |plan, value| {
+        plan.options.zones = number(value, 0..=7)?
+    }),
     setting!("gateways", "1", "1 to 4", |plan, value| plan.options.gateways = number(value, 1..=4)? as usize),
     setting!("buyers", "3", "without a name, beside each gateway; they call the cluster itself", |plan, value| {
         plan.options.buyers = number(value, 0..=50)? as usize

@@ -8,10 +8,10 @@ use crate::options::Options;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{
-    ActivateShowtime, ArchiveShowtime, ChangeProfile, CreateEvent, CreateOrganisation, CreateShowtime, CreateUser,
-    DeleteEvent, DescribeVenue, DirectoryCommand, EventDetails, GrantRole, MoveShowtime, OrganisationId, Outcome,
-    Picture, ProfileOf, PutPicture, RevokeRole, Role, RotateTokenKey, Sale, ScheduleShowtime, ShardCommand, Timestamp,
-    UpdateEvent, UpdateOrganisation, UpdateUser, UpdateVenue, UserId,
+    ActivateShowtime, ArchiveShowtime, ChangeProfile, CloseUnused, CreateEvent, CreateOrganisation, CreateShowtime,
+    CreateUser, DeleteEvent, DescribeVenue, DirectoryCommand, EventDetails, GrantRole, KeepGroup, MoveShowtime,
+    OrganisationId, Outcome, Picture, ProfileOf, PutPicture, RevokeRole, Role, RotateTokenKey, Sale, ScheduleShowtime,
+    ShardCommand, Timestamp, UpdateEvent, UpdateOrganisation, UpdateUser, UpdateVenue, UserId,
 };
 
 /// The most token keys that are added.
@@ -82,6 +82,7 @@ impl Registrar {
             50..=79 => self.employ(organisation).await,
             // Rarely: every showtime adds a whole layout of seats, and the state is hashed after every entry.
             80..=84 => self.call_off(options).await,
+            85..=94 if options.grows => self.call_off(options).await,
             _ => self.rotate_key().await,
         }
     }
@@ -173,9 +174,15 @@ impl Registrar {
             let (starts_at, reason) = (record.starts_at + vestibule_engine::Millis(900_000), "rain".to_owned());
             let ask = MoveShowtime { by: BY, showtime, starts_at, reason, may_overlap: false };
             self.ask(DirectoryCommand::MoveShowtime(ask)).await;
+            if options.grows {
+                let until = Some(starts_at).filter(|_| self.dice.percent(80));
+                self.ask(DirectoryCommand::KeepGroup(KeepGroup { showtime, until })).await;
+            }
             // At the end of a run, money that is still due goes back only in the groups that sell.
             if self.house.showtimes.iter().any(|selling| selling.group() == showtime.group()) {
                 super::storm::play(&self.client, showtime, &prices, &mut self.dice).await;
+            } else if options.grows {
+                self.client.shard(showtime.group(), ShardCommand::CloseUnused(CloseUnused { showtime })).await;
             }
         }
         // This is refused as long as the showtime is half-made.

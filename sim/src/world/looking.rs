@@ -99,7 +99,7 @@ impl World {
                 }
             }
         }
-        let count = self.options.groups as usize + 1;
+        let count = self.groups as usize + 1;
         if states.len() != count || led.len() != count || !voters.is_subset(&hosts) {
             return false;
         }

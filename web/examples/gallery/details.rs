@@ -3,8 +3,8 @@
 use super::{DAY, HOUR, OPENING, Sample, bare, euros, figures, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{
-    AreaPlaces, BookLine, Books, Details, Evening, Lots, MovedDraw, SaleState, SavedField, SeatQuestion, SeatsUndo,
-    SoldBy,
+    AreaPlaces, BookLine, Books, Details, Evening, Lots, MovedDraw, Rush, SaleState, SavedField, SeatQuestion,
+    SeatsUndo, SoldBy,
 };
 
 /// A new sample like the one called `base`.
@@ -61,6 +61,19 @@ fn of_organisers(samples: &mut Vec<Sample>) {
     with(samples, "organiser-terms", "theirs").theirs =
         Some(vec![saved("opens", "2027-01-12 10:00"), saved("choose", "15")]);
     with(samples, "organiser-terms-open", "addresses").by_address = true;
+    for way in ["moves", "live", "not-selling", "other-plan", "none-left"] {
+        with(samples, "organiser-terms", &format!("rush-{way}")).office.rush =
+            Some(Rush { until: None, others: 3, way });
+    }
+    let moved = &mut with(samples, "organiser-terms", "rush").office;
+    (moved.rush, moved.has_moved) =
+        (Some(Rush { until: Some(moment(OPENING + 7 * DAY)), others: 2, way: "stays" }), true);
+    with(samples, "plan-review", "rush").office.expects_rush = true;
+    let grown = &mut with(samples, "cluster", "grown").cluster;
+    grown.zones = (1..).zip(["north", "south", "west"].map(str::to_owned)).collect();
+    grown.advice = vec!["no group uses node 4: `vestibule ctl rebalance` gives it its share".to_owned()];
+    grown.moves =
+        vec![(moment(OPENING), "node 2 takes the lead of g3 from node 1".to_owned(), "node 1 is drained".to_owned())];
     with(samples, "house-order", "theirs").theirs = Some(vec![saved("name", "Ann"), saved("email", "ann@example.org")]);
     with(samples, "house-guests", "earlier").earlier = vec!["showtime_12".to_owned()];
 

@@ -118,6 +118,9 @@ cluster-look-only = Dieses Gateway hat nur Lesezugriff. Für Änderungen nutzen 
 
 ## Gruppen
 
+cluster-zone = Zone { $name }
+cluster-advice = Das ginge besser
+cluster-moves = Was verlegt wurde, und warum
 cluster-groups = Gruppen
 cluster-group-head = Gruppe
 cluster-directory = das Verzeichnis

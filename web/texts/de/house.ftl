@@ -123,6 +123,22 @@ terms-opens-hint = Leer lassen, um den Verkauf selbst zu starten. Verschieben Si
 terms-each-hint = Wer schon Plätze hat, behält sie und auch die zugesagte Zeit.
 terms-choose = Minuten für die Platzwahl
 terms-save = Änderungen speichern
+terms-rush = Ansturm zum Verkaufsstart
+terms-rush-off = Wenn Sie 10.000 Menschen oder mehr erwarten, kann dieser Verkauf einen eigenen Teil der Server bekommen. Dann bremst ihn keine andere Vorstellung.
+terms-rush-on = Dieser Verkauf hat einen eigenen Teil der Server bis { $when }.
+terms-rush-others = { $count ->
+    [one] Eine andere Vorstellung war schon dort und bleibt.
+   *[other] { $count } andere Vorstellungen waren schon dort und bleiben.
+}
+terms-rush-moves = Seine Seite bekommt dafür eine neue Adresse. Die alte führt dorthin, aber Zugangscodes müssen neu erstellt werden.
+terms-rush-live = Dafür ist es zu spät: Es sind schon Käufer da.
+terms-rush-not-selling = Das geht nicht, solange der Verkauf pausiert oder beendet ist.
+terms-rush-other-plan = Das geht nicht, weil sich der Saalplan seit der Veröffentlichung geändert hat.
+terms-rush-none-left = Im Moment ist kein Teil frei. Wer die Server betreibt, kann weitere hinzufügen.
+terms-rush-begin = Auf einen Ansturm vorbereiten
+terms-rush-stop = Wir erwarten keinen Ansturm mehr
+terms-rush-moved = Dieser Verkauf ist auf einen Ansturm vorbereitet.
+terms-rush-moved-next = Seine Seite hat eine neue Adresse, die alte führt dorthin. Wenn Sie Zugangscodes ausgegeben haben, erstellen Sie neue.
 terms-addresses = Limit pro E-Mail-Adresse
 terms-addresses-off = Das Platzlimit gilt pro Konto und Browser. Wer mehrere benutzt, kann mit derselben E-Mail-Adresse mehr kaufen.
 terms-addresses-on = Das Platzlimit gilt auch für alle Bestellungen mit derselben E-Mail-Adresse zusammen.

@@ -118,6 +118,9 @@ cluster-look-only = This gateway is read-only. To make changes, run these comman
 
 ## Groups
 
+cluster-zone = zone { $name }
+cluster-advice = This could be better
+cluster-moves = What has moved, and why
 cluster-groups = Groups
 cluster-group-head = Group
 cluster-directory = the directory

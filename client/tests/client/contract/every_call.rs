@@ -215,8 +215,7 @@ pub(super) async fn make(comparison: &mut Comparison<'_>) {
         sale: sale.clone(),
     };
     let bare_request = ShowtimeRequest::new(event.clone(), venue.clone(), time, prices.clone());
-    let request =
-        with!(bare_request.clone(), sale: Some(sale_change.clone()), alongside: Some(others()), replaces: others());
+    let request = with!(bare_request.clone(), sale: Some(sale_change.clone()), alongside: Some(others()), replaces: others(), expected_buyers: Some(50_000), own_group: Some(true));
     let draft = with!(
         DraftChange::default(),
         event_id: Some(event.clone()),
@@ -225,10 +224,14 @@ pub(super) async fn make(comparison: &mut Comparison<'_>) {
         starts_at: vec![time],
         prices: Some(prices),
         sale: Some(sale_change.clone()),
+        expected_buyers: Some(50_000),
+        own_group: Some(true),
     );
     let publication = with!(Publication::default(), open_now: true, alongside: Some(others()), replaces: others());
     calls! {
         create_showtime(token, new_showtime, key);
+        own_group(token, showtime);
+        choose_own_group(token, showtime, true, key);
         create_showtime_among(token, new_showtime, &OtherShowtimes::default(), key);
         create_showtime_among(token, new_showtime, &OtherShowtimes { alongside: others(), replaces: others() }, key);
         put_on_sale(token, &bare_request, key);

@@ -19,6 +19,7 @@ impl Model {
             DirectoryQuery::Provisioning,
             DirectoryQuery::Groups,
             DirectoryQuery::Level,
+            DirectoryQuery::GroupPlan,
             DirectoryQuery::TokenKeys,
             DirectoryQuery::PassKeys,
             DirectoryQuery::Organisations,
@@ -50,6 +51,9 @@ impl Model {
                 DirectoryQuery::Billing(id),
             ]
         }));
+        questions.extend(self.renamed.iter().map(|(draft, _)| DirectoryQuery::Succession(*draft)));
+        let any = self.showtimes.get(dice.below(self.showtimes.len() as u64 + 1) as usize);
+        questions.push(DirectoryQuery::Company(any.map_or(unknown, |record| record.showtime)));
         questions.extend([0, 1].map(|hours| DirectoryQuery::Overlapping {
             venue: VenueId(1),
             starts: vec![Timestamp(hours * 3_600_000), Timestamp(2 + hours)],
@@ -138,10 +142,12 @@ impl Model {
                         .iter()
                         .any(|record| record.showtime == *id && record.state == ShowtimeState::Provisioning)
                 }),
-                successor: self.successors.iter().find(|(old, _)| old == id).map(|(_, new)| *new),
+                successor: self.successors.iter().chain(&self.renamed).find(|(old, _)| old == id).map(|(_, new)| *new),
             },
             DirectoryQuery::Settings(id) => DirectoryAnswer::Settings(self.settings(*id)),
             DirectoryQuery::Starts { from, after } => DirectoryAnswer::Starts(self.starts(*from, *after)),
+            DirectoryQuery::GroupPlan => DirectoryAnswer::GroupPlan(self.group_plan()),
+            DirectoryQuery::Company(id) => DirectoryAnswer::Company(self.company(*id)),
             DirectoryQuery::Level => DirectoryAnswer::Level(self.level),
             DirectoryQuery::Billing(id) => {
                 let moved = self.moves.iter().rfind(|(of, _)| of == id).map(|(_, moved)| moved.clone());

@@ -202,40 +202,6 @@ impl Model {
         Ok(Outcome::Done)
     }
 
-    /// How many showtimes of a group are not archived.
-    pub(super) fn load(&self, group: u32) -> u64 {
-        let of_group = |showtime: &&ShowtimeRecord| {
-            showtime.showtime.group() == GroupId(group) && showtime.state != ShowtimeState::Archived
-        };
-        self.showtimes.iter().filter(of_group).count() as u64
-    }
-
-    /// The groups of more showtimes, one after the other. Drafts count for their groups already.
-    pub(super) fn free_groups(&self, count: usize) -> Result<Vec<GroupId>, Refusal> {
-        if self.groups == 0 {
-            return Err(Refusal::NoGroups);
-        }
-        if self.showtimes.len() + self.drafts.len() + count > self.bounds.showtimes_max {
-            return Err(Refusal::AtCapacity { what: "showtimes".into() });
-        }
-        let mut chosen = Vec::new();
-        for _ in 0..count {
-            // The first group with the lowest load, of those below their limit. Archived showtimes count for the limit.
-            let mut best: Option<(u64, GroupId)> = None;
-            for group in (1..=self.groups).map(GroupId) {
-                let shown = self.showtimes.iter().filter(|showtime| showtime.showtime.group() == group).count();
-                let planned = self.drafts.iter().filter(|draft| draft.showtime.group() == group).count();
-                let more = planned + chosen.iter().filter(|other| **other == group).count();
-                let load = self.load(group.0) + more as u64;
-                if shown + more < self.bounds.group_showtimes_max && best.is_none_or(|(least, _)| load < least) {
-                    best = Some((load, group));
-                }
-            }
-            chosen.push(best.ok_or(Refusal::AtCapacity { what: "showtimes of all groups".into() })?.1);
-        }
-        Ok(chosen)
-    }
-
     pub(super) fn schedule_showtime(&mut self, ask: &ScheduleShowtime, said: &Said) -> Result<Outcome, Refusal> {
         // The settings have a check of their own, with tests of its own.
         ask.sale.validate()?;
@@ -251,7 +217,7 @@ impl Model {
         }
         check_version(ask.seat_map_version.map(u64::from), u64::from(venue.seat_map_version))?;
         self.check_is_free(&venue, Some(ask.event), &[ask.starts_at], said)?;
-        let group = self.free_groups(1)?[0];
+        let (group, is_kept) = self.free_groups(None, 1, said.is_hot)?[0];
         self.showtimes_made += 1;
         let showtime = ShowtimeId::new(group, self.showtimes_made);
         let record = ShowtimeRecord {
@@ -268,6 +234,9 @@ impl Model {
             version: 1,
         };
         self.showtimes.push(record.clone());
+        if is_kept {
+            self.keep_for(&record);
+        }
         self.tell(Event::ShowtimeScheduled { showtime, event: ask.event });
         Ok(Outcome::ShowtimeStored { showtime: Box::new(record) })
     }

@@ -192,7 +192,7 @@ impl Model {
         if ask.voters.iter().any(|voter| !self.nodes.contains_key(voter)) {
             return Err(Refusal::NoSuchNode);
         }
-        if ask.group.0 > self.groups {
+        if ask.group.0 > self.all_groups() {
             return Err(Refusal::NoSuchGroup);
         }
         if ask.voters.iter().any(|voter| self.nodes[voter].state != NodeState::Active) {

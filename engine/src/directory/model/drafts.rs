@@ -37,7 +37,7 @@ impl Model {
         let showtime = match known {
             Some(draft) => draft.showtime,
             None => {
-                let group = self.free_groups(1)?[0];
+                let group = self.free_groups(None, 1, false)?[0].0;
                 let theirs = self.drafts.iter().filter(|draft| draft.organisation == ask.organisation).count();
                 check_room("drafts", theirs, self.bounds.drafts_max)?;
                 self.showtimes_made += 1;
@@ -83,7 +83,7 @@ impl Model {
         if draft.event.is_none() {
             check_room("events", self.events.len(), self.bounds.events_max)?;
         }
-        let groups = self.free_groups(count - 1)?;
+        let groups = self.free_groups(Some(ask.draft), count - 1, said.is_hot)?;
 
         let event = match draft.event {
             Some(event) => event,
@@ -100,10 +100,10 @@ impl Model {
         let mut made = Vec::new();
         for (index, date) in ask.dates.iter().enumerate() {
             let showtime = match index {
-                0 => ask.draft,
+                0 if groups[0].0 == ask.draft.group() => ask.draft,
                 _ => {
                     self.showtimes_made += 1;
-                    ShowtimeId::new(groups[index - 1], self.showtimes_made)
+                    ShowtimeId::new(groups[index].0, self.showtimes_made)
                 }
             };
             made.push(ShowtimeRecord {
@@ -119,8 +119,12 @@ impl Model {
                 state: ShowtimeState::Provisioning,
                 version: 1,
             });
+            if groups[index].1 {
+                self.keep_for(&made[index]);
+            }
             self.tell(Event::ShowtimeScheduled { showtime, event });
         }
+        self.renamed.extend((made[0].showtime != ask.draft).then_some((ask.draft, made[0].showtime)));
         self.showtimes.extend(made.clone());
         Ok(Outcome::DraftPublished { showtimes: made })
     }

@@ -3,7 +3,7 @@
 //! machine must equal those of the model.
 //!
 //! The commands are sorted by topic into [`catalogue`], [`drafts`], [`overlap`], [`amend`], [`settings`], [`people`],
-//! [`cluster`] and [`group`]. In tests, `answers` answers queries, and `random` plays random commands to machine and
+//! [`cluster`], [`groups`] and [`group`]. In tests, `answers` answers queries, and `random` plays random commands to machine and
 //! model side by side.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
@@ -16,6 +16,7 @@ mod catalogue;
 mod cluster;
 mod drafts;
 mod group;
+mod groups;
 mod overlap;
 mod people;
 #[cfg(test)]
@@ -64,6 +65,12 @@ pub struct Model {
     bounds: Bounds,
     pub(super) now: Timestamp,
     pub(super) groups: u32,
+    /// The number of groups that was asked for last.
+    planned: u32,
+    /// Each time that a group was kept or given back, the newest last.
+    kept: Vec<KeptGroup>,
+    /// Drafts whose showtimes got other ids, with those.
+    renamed: Vec<(ShowtimeId, ShowtimeId)>,
     pub(super) keys: Vec<TokenKey>,
     pub(super) keys_version: u64,
     pass_keys: Vec<PassKey>,
@@ -157,6 +164,9 @@ impl Model {
             bounds,
             now: Timestamp(0),
             groups: 0,
+            planned: 0,
+            kept: Vec::new(),
+            renamed: Vec::new(),
             keys: Vec::new(),
             keys_version: 0,
             pass_keys: Vec::new(),
@@ -215,6 +225,7 @@ impl Model {
             Self::execute_overlap,
             Self::execute_amend,
             Self::execute_settings,
+            Self::execute_groups,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))

@@ -7,6 +7,7 @@ use crate::*;
 #[derive(Default)]
 pub(super) struct Said {
     is_strict: bool,
+    pub(super) is_hot: bool,
     pub(super) beside: Vec<ShowtimeId>,
     pub(super) replaced: Vec<ShowtimeId>,
 }
@@ -67,7 +68,12 @@ impl Model {
             }
         }
         let before = self.showtimes.len();
-        let said = Said { is_strict: ask.names_all, beside: ask.beside.clone(), replaced: ask.replaced.clone() };
+        let said = Said {
+            is_strict: ask.names_all,
+            is_hot: ask.is_hot,
+            beside: ask.beside.clone(),
+            replaced: ask.replaced.clone(),
+        };
         let outcome = self.schedule_planned(&ask.planned, &said)?;
         let new = self.showtimes[before..].to_vec();
         if let Some(hours) = ask.hours {

@@ -308,6 +308,11 @@ impl Maker {
         } else if seed % 20 < 4 {
             // Many nodes, for the same reason.
             like(|command| matches!(command, DirectoryCommand::RegisterNode(_)));
+        } else if seed % 20 >= 18 {
+            // Hot sales, which meet in the few groups.
+            like(|command| {
+                matches!(command, DirectoryCommand::KeepGroup(_) | DirectoryCommand::ScheduleOverlapping(_))
+            });
         } else if seed % 80 < 6 {
             // And many settings.
             like(|command| matches!(command, DirectoryCommand::PutSetting(_)));
@@ -397,7 +402,7 @@ fn run(seed: u64, count: u64, tally: &mut Tally) {
 /// Half of the seeds; the halves run side by side. Together they play over 100,000 commands.
 fn half(number: u64) {
     let mut tally = Tally::default();
-    for seed in (number..1_600).step_by(2) {
+    for seed in (number..2_200).step_by(2) {
         let count = match seed {
             0 | 1 => 1_150,
             _ if seed % 20 < 2 => 200,

@@ -8,12 +8,13 @@ use crate::precedence::name_of;
 use crate::transcript::{is_told, lines, refusals};
 use std::collections::BTreeMap;
 
-const TRANSCRIPTS: [&str; 8] = [
+const TRANSCRIPTS: [&str; 9] = [
     include_str!("amend.rs"),
     include_str!("catalogue.rs"),
     include_str!("cluster.rs"),
     include_str!("drafts.rs"),
     include_str!("group.rs"),
+    include_str!("groups.rs"),
     include_str!("overlap.rs"),
     include_str!("people.rs"),
     include_str!("settings.rs"),

@@ -210,6 +210,12 @@ fn show(answer: &DirectoryAnswer) -> String {
             let start = |it: &SetStart| format!("{} at {}s v{}", name(it.showtime), it.starts_at.0 / 1_000, it.version);
             show_list(starts, start) + &next.map_or(String::new(), |next| format!(", more after {}", name(next)))
         }
+        DirectoryAnswer::GroupPlan(GroupPlan { count, planned, kept }) => {
+            format!("{count} of {planned}, kept: {}", show_list(&Vec::from_iter(kept.values()), |kept| show_kept(kept)))
+        }
+        DirectoryAnswer::Company(company) => company.map_or("none".into(), |Company { others, elsewhere, kept }| {
+            format!("{others} others, elsewhere {elsewhere:?}, kept: {}", show_list(kept.as_slice(), show_kept))
+        }),
         DirectoryAnswer::Catalogue(part) => format!("{part:?}"),
         DirectoryAnswer::AccessibleHours(hours) => hours.map_or("none".into(), |hours| format!("{hours} hours")),
         DirectoryAnswer::Succession { replaced, successor, .. } => {
@@ -246,6 +252,10 @@ fn show(answer: &DirectoryAnswer) -> String {
             format!("{} on {} v{}", placement.group, voters.join(" "), placement.version)
         }),
     }
+}
+
+fn show_kept(KeptGroup { showtime, until }: &KeptGroup) -> String {
+    format!("{}/{} until {}s", showtime.group(), showtime.counter(), until.0 / 1_000)
 }
 
 fn show_organisation(record: &OrganisationRecord) -> String {
@@ -359,6 +369,8 @@ impl World {
                 return format!("facts {oldest} to {}", self.directory.last_sequence());
             }
             "groups" => DirectoryQuery::Groups,
+            "plan" => DirectoryQuery::GroupPlan,
+            "company" => DirectoryQuery::Company(showtime_id(&words.plain[1])),
             "keys" => DirectoryQuery::TokenKeys,
             "passkeys" => DirectoryQuery::PassKeys,
             "organisations" => DirectoryQuery::Organisations,

@@ -115,6 +115,7 @@ impl Shard {
             ShardCommand::ResendTickets(ask) => self.resend_tickets(ask, events),
             ShardCommand::NoteMailBounce(ask) => self.note_mail_bounce(ask),
             ShardCommand::AskErrand(ask) => self.ask_errand(ask, events),
+            ShardCommand::CloseUnused(ask) => self.close_unused(ask, events),
         }
     }
 }

@@ -1,5 +1,5 @@
-//! `OpenQueue`, `PauseQueue`, `ResumeQueue`, `CloseQueue`, and what the line does by itself: opening and closing on
-//! time, calling the next places, ending claims and sessions.
+//! `OpenQueue`, `PauseQueue`, `ResumeQueue`, `CloseQueue`, `CloseUnused`, and what the line does by itself: opening
+//! and closing on time, calling the next places, ending claims and sessions.
 
 use crate::group_state::Events;
 use crate::shard::Shard;
@@ -7,8 +7,8 @@ use crate::shard::deadlines::Due;
 use crate::shard::line::{Segment, Standing, Step};
 use crate::shard::showtime::Showtime;
 use crate::{
-    CloseQueue, Event, Method, OpenQueue, Outcome, PauseQueue, QueueState, Refusal, ResumeQueue, ShowtimeId,
-    TicketNumber, Timestamp,
+    CloseQueue, CloseUnused, Event, Method, OpenQueue, Outcome, PauseQueue, QueueState, Refusal, ResumeQueue,
+    ShowtimeId, TicketNumber, Timestamp,
 };
 
 impl Shard {
@@ -73,6 +73,20 @@ impl Shard {
     pub(crate) fn close_queue(&mut self, ask: &CloseQueue, events: &mut Events) -> Result<Outcome, Refusal> {
         if self.showtime(ask.showtime)?.line.head.state == QueueState::Closed {
             return Ok(Outcome::Done);
+        }
+
+        self.close_line(ask.showtime, events);
+        Ok(Outcome::Done)
+    }
+
+    pub(crate) fn close_unused(&mut self, ask: &CloseUnused, events: &mut Events) -> Result<Outcome, Refusal> {
+        let showtime = self.showtime(ask.showtime)?;
+        let has_buyers = showtime.line.head.joined > 0 || showtime.waitlist.len() > 0;
+        if has_buyers || showtime.live_holds > 0 || !showtime.orders.is_empty() {
+            return Err(Refusal::InUse);
+        }
+        if matches!(showtime.line.head.state, QueueState::Paused | QueueState::Closed) {
+            return Err(self.wrong_queue_state(ask.showtime));
         }
 
         self.close_line(ask.showtime, events);

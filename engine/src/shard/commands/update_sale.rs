@@ -58,6 +58,7 @@ impl Shard {
             if sale.opens_at != before.opens_at && rules.draws_on_time {
                 showtime.note_opening(before.opens_at, now);
             }
+            self.showtimes.move_opening(id, before.opens_at, sale.opens_at);
             self.schedule_step(id);
             self.freed.insert(id);
             events.push(id, Event::SaleUpdated);

@@ -387,6 +387,11 @@ impl Line {
     fn tickets(&self) -> impl Iterator<Item = (TicketNumber, &Ticket)> {
         self.pages.iter().flatten().zip(1..).map(|(ticket, number)| (TicketNumber(number), ticket))
     }
+
+    /// The owner of each ticket.
+    pub(crate) fn owners(&self) -> impl Iterator<Item = UserId> {
+        self.pages.iter().flatten().map(Ticket::user)
+    }
 }
 
 impl std::fmt::Debug for Line {

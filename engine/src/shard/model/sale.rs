@@ -24,6 +24,19 @@ impl Model {
                 }
                 Ok(Outcome::Done)
             }
+            ShardCommand::CloseUnused(CloseUnused { showtime: id }) => {
+                let show = self.show(*id)?;
+                let is_held = self.holds.values().any(|hold| hold.showtime == *id);
+                let is_ordered = self.orders.iter().any(|order| order.showtime == *id);
+                if !show.tickets.is_empty() || self.waits(*id) || is_held || is_ordered {
+                    return Err(Refusal::InUse);
+                }
+                if matches!(show.state, QueueState::Paused | QueueState::Closed) {
+                    return Err(show.wrong_state());
+                }
+                self.close(*id);
+                Ok(Outcome::Done)
+            }
             ShardCommand::SetQueueMessage(ask) => self.set_message(ask),
             ShardCommand::RecordBeacon(ask) => self.record_beacon(ask),
             ShardCommand::KeepAccessible(ask) => {

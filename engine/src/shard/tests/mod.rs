@@ -2,7 +2,7 @@
 //!
 //! A line is `time who verb words…`; [`check`] replays the left side of every line and compares the right, or rewrites
 //! it under `UPDATE_EXPECT=1`. After every line the machine is audited, rebuilt from its rows, and its drained rows are
-//! compared with all its rows.
+//! compared with all its rows. Then it packs all that it can.
 
 mod admission;
 mod amend;
@@ -32,6 +32,7 @@ mod refusals;
 mod relays;
 mod sinks;
 mod storage;
+mod tidying;
 mod transactions;
 mod waitlist;
 
@@ -178,6 +179,7 @@ impl World {
         let loaded = load(self.shard.state.bounds, rows).unwrap();
         assert_eq!(loaded.digest(), self.shard.digest());
         assert_eq!(loaded.next_due(), self.shard.next_due());
+        tidying::pack_all(&mut self.shard);
     }
 
     /// Replaces the machine by one that is rebuilt from its rows.

@@ -295,3 +295,21 @@ fn the_estimate_grows_with_a_line_that_stands_still() {
         1800s dan show ticket               => #4 waiting, place 4, 1 ahead, eta 3594s
     "#]]);
 }
+
+#[test]
+fn a_sale_is_closed_for_a_move_only_while_nobody_has_anything_to_lose() {
+    check(expect![[r#"
+        0s org raise 3              => done
+        0s org sale passthrough     => created 1
+        1s ann hold A1              => h1 of ann: A1, 5000 until 301s
+        1s org unused               => refused: it is still in use
+        2s ann release h1           => done
+        2s org unused               => done
+        2s org unused               => refused: the line is closed
+        3s ann hold A1              => refused: the line is closed
+        4s org sale fifo showtime=2 => created 2
+        4s ann join showtime=2      => #1 called, place 1, 0 ahead, claim by 124s
+        4s ann leave showtime=2     => done
+        5s org unused showtime=2    => refused: it is still in use
+    "#]]);
+}

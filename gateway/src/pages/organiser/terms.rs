@@ -7,7 +7,7 @@ use super::fields::{Wrongs, number, typed};
 use super::planner::clock::Clock;
 use super::seen::{Field, marks, take_in};
 use super::transfer_terms;
-use crate::desk::{Desk, SaleChange};
+use crate::desk::{Desk, Hindrance, OwnGroup, SaleChange, Way};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::mirror::{OnTheBill, Showtime, Status};
@@ -24,7 +24,7 @@ use vestibule_api::bodies::sale::SaleInput;
 use vestibule_api::time::Time;
 use vestibule_engine::{Method, Millis, QueueState, SEATS_PER_HOLD_MAX, Sale, SalePatch, ShowtimeId, Timestamp};
 use vestibule_web::View;
-use vestibule_web::views::{Fixed, SaleTerms, SavedField, Wrong};
+use vestibule_web::views::{Fixed, Rush, SaleTerms, SavedField, Wrong};
 
 const MINUTE: u64 = 60_000;
 /// The most minutes for choosing seats: a day.
@@ -57,6 +57,7 @@ pub(crate) async fn show_terms(
     query: Query,
 ) -> Result<Response, Problem> {
     visit.details.office.is_for_all_dates = query.text("done") == Some("all");
+    visit.details.office.has_moved = query.text("moved").is_some();
     let extras = Extras { is_offer_saved: query.text("transfers").is_some(), ..Extras::default() };
     draw(id, caller, visit, query.text("done").is_some(), extras).await
 }
@@ -177,6 +178,35 @@ pub(crate) async fn count_addresses(
         Ok(_) => visit.go_on(&format!("/organiser/showtimes/{id}/sale?done=1"), None, None),
         Err(problem) => draw(id, caller, visit, false, Extras { problem: Some(problem), ..Extras::default() }).await,
     }
+}
+
+/// `POST /organiser/showtimes/{id}/sale/rush`: whether the sale has a group of the cluster for itself.
+pub(crate) async fn expect_rush(
+    Id(id): Id<ShowtimeId>,
+    caller: Caller,
+    visit: Visit,
+    form: Form,
+) -> Result<Response, Problem> {
+    let (desk, own) = (visit.desk.clone(), form.text("rush") == "yes");
+    match patiently(|| desk.choose_own_group(caller, id, &form.key, own)).await {
+        Ok(OwnGroup { showtime, .. }) => {
+            let did = if showtime == id { "done" } else { "moved" };
+            visit.go_on(&format!("/organiser/showtimes/{showtime}/sale?{did}=1"), None, None)
+        }
+        Err(problem) => draw(id, caller, visit, false, Extras { problem: Some(problem), ..Extras::default() }).await,
+    }
+}
+
+fn rush(group: OwnGroup, zone: Option<&str>) -> Rush {
+    let way = match group.way {
+        Ok(Way::Stays) => "stays",
+        Ok(Way::Moves) => "moves",
+        Err(Hindrance::Live) => "live",
+        Err(Hindrance::NotSelling) => "not-selling",
+        Err(Hindrance::OtherPlan) => "other-plan",
+        Err(Hindrance::NoneLeft) => "none-left",
+    };
+    Rush { until: group.until.map(|until| moment(until, zone)), others: group.others, way }
 }
 
 /// `POST /organiser/showtimes/{id}/sale/transfers`: offers transfers, or with `stop` no longer.
@@ -348,6 +378,8 @@ async fn draw(
     let (offered, has_account) = patiently(|| desk.see_transfer_terms(caller, id)).await?;
     let transfers = transfer_terms::fields(offered, (&showtime, &clock), offer, is_offer_saved);
     visit.details.office.transfers = Some((transfers, has_account));
+    // The page works without it, during an upgrade for example.
+    visit.details.office.rush = desk.see_own_group(caller, id).await.ok().map(|group| rush(group, zone));
     visit.details.by_address = patiently(|| desk.limits_by_address(id)).await?;
     (visit.details.seen, visit.details.theirs) = (marks(&fields(&status, &clock)), theirs);
     let notice = problem.as_ref().filter(|_| view.wrong.is_empty()).and_then(notice_of);

@@ -1,5 +1,7 @@
 //! The controller's decisions in made-up situations.
 
+mod growth;
+
 use super::super::view::SeenNode;
 use super::*;
 
@@ -41,8 +43,11 @@ fn group(wanted: &[NodeId], leader: NodeId, voters: &[NodeId]) -> SeenGroup {
             level: 1,
             has_history: false,
             matched: voters.iter().map(|voter| (*voter, 1_000)).collect(),
+            cost: 0,
+            opening: None,
         }),
         hosts: voters.iter().map(|voter| (*voter, true)).collect(),
+        is_kept: false,
     }
 }
 
@@ -52,6 +57,7 @@ fn view(states: &[(NodeId, NodeState)], groups: Vec<SeenGroup>) -> View {
         group_count: u32::try_from(groups.len()).expect("few") - 1,
         groups: (0..).map(GroupId).zip(groups).collect(),
         directory_applied: 9,
+        ..View::default()
     }
 }
 
@@ -138,6 +144,7 @@ fn what_is_placed_anew_is_formed_once_all_nodes_know_it() {
         version,
         led: None,
         hosts: wanted.iter().map(|node| (*node, false)).collect(),
+        is_kept: false,
     };
     let of = |version| {
         let mut directory = group(&[1, 3, 4], 1, &[1, 3, 4]);

@@ -7,7 +7,7 @@ use super::{BackupWriter, GroupHead, PAGE_LEN};
 use crate::checkpoint::Checkpoints;
 use crate::data::verify::{VerifyError, copy_files, lock};
 use crate::data::{DataDir, DataDirError, parse_identity};
-use crate::host::desired_placement::read_desired_placement;
+use crate::host::desired_placement::{read_desired_placement, read_group_plan};
 use crate::seams::{Spawner, SystemIds, ThreadSpawner};
 use crate::state::GroupState;
 use crate::types::{NodeId, to_entry, to_position};
@@ -118,8 +118,7 @@ impl Recovered {
     pub fn cluster(&self) -> (u32, Vec<(NodeId, String)>) {
         let desired = read_desired_placement(&self.state);
         let nodes = desired.nodes.into_iter().filter(|record| record.state != NodeState::Removed);
-        let groups = desired.placements.keys().map(|group| group.0).max().unwrap_or(0);
-        (groups, nodes.map(|record| (record.node.0, record.address)).collect())
+        (read_group_plan(&self.state).count, nodes.map(|record| (record.node.0, record.address)).collect())
     }
 
     /// Adds the group to a backup.

@@ -245,7 +245,9 @@ pub(crate) async fn start(
         owner: data.owner(),
     };
     let incoming = TcpListenerStream::new(listener);
-    let node = Node::start_measured(Arc::new(memory), version, config, seams, incoming).await;
+    let mut options = vestibule_raft::node::NodeOptions::default();
+    (options.meter, options.version) = (Arc::new(memory), version);
+    let node = Node::start_with(options, config, seams, incoming).await;
     let node = node.expect("the node starts");
     Running { node, is_disk_dead, _data: data }
 }

@@ -1,12 +1,14 @@
 //! What pages show besides their views.
 
 mod about;
+mod cluster;
 mod line;
 mod office;
 mod pay;
 mod seats;
 
 pub use about::*;
+pub use cluster::*;
 pub use line::*;
 pub use office::*;
 pub use pay::*;
@@ -34,6 +36,8 @@ pub struct Details {
     pub pay: PayDetails,
     /// For the pages of organisers.
     pub office: OfficeDetails,
+    /// For the page of the cluster.
+    pub cluster: ClusterDetails,
     /// What is sent by mail and in other ways.
     pub relayed: super::Relayed,
     /// Seats: the id of the ticket for whose session there can be more time.

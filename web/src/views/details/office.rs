@@ -41,10 +41,27 @@ pub struct OfficeDetails {
     pub failed_dates: Vec<Moment>,
     /// Terms: the form for transfers, and whether the house has a bank account.
     pub transfers: Option<(Forms, bool)>,
+    /// Terms: whether the sale has a group of the cluster for itself.
+    pub rush: Option<Rush>,
+    /// Terms: whether it was just moved for that.
+    pub has_moved: bool,
+    /// Planner: whether it is to have one.
+    pub expects_rush: bool,
     /// Console: how many payments a minute the provider takes.
     pub payments_max: Option<u32>,
     /// One order: its money.
     pub books: Option<OrderBooks>,
+}
+
+/// Whether a sale has a group of the cluster for itself.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct Rush {
+    /// Until when it has.
+    pub until: Option<Moment>,
+    /// With how many other shows it shares its group.
+    pub others: u64,
+    /// How it would get one, `stays` or `moves`, or why not: `live`, `not-selling`, `other-plan`, `none-left`.
+    pub way: &'static str,
 }
 
 /// How far the buyers of a showtime got, and how fast it sold.

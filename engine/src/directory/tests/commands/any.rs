@@ -230,7 +230,7 @@ pub(super) fn publish_draft(dice: &mut Dice, model: &Model) -> PublishDraft {
         by,
         draft: known.as_ref().map_or(ShowtimeId::new(GroupId(1), 99), |draft| draft.showtime),
         expected_version: dice.version(known.map(|draft| draft.version)),
-        event: (!dice.one_in(8)).then(|| details(dice)),
+        event: (!dice.one_in(if event.is_some() { 8 } else { 4 })).then(|| details(dice)),
         venue,
         seat_map_version,
         prices,

@@ -28,6 +28,7 @@ mod any;
 mod catalogue;
 mod cluster;
 mod group;
+mod groups;
 mod people;
 mod settings;
 mod showtimes;
@@ -70,6 +71,7 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         people::entries(),
         amend::entries(),
         settings::entries(),
+        groups::entries(),
     ];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });

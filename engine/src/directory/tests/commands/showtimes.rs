@@ -117,6 +117,7 @@ fn schedule_overlapping_entry() -> Entry {
                 replaced,
                 names_all: true,
                 original: None,
+                is_hot: words.option("hot").is_some(),
                 hours,
                 planned,
             })
@@ -181,6 +182,7 @@ fn schedule_overlapping_entry() -> Entry {
                 names_all,
                 original,
                 hours,
+                is_hot: dice.one_in(2),
                 planned,
             })
         },
@@ -462,6 +464,7 @@ fn schedule_overlapping(command: DirectoryCommand, replaced: Vec<ShowtimeId>) ->
         replaced,
         names_all: true,
         hours,
+        is_hot: false,
         planned,
     })
 }

@@ -10,6 +10,7 @@ pub(super) fn entries() -> Vec<Entry> {
         pause_queue(),
         resume_queue(),
         close_queue(),
+        close_unused(),
         await_opening(),
         set_queue_message(),
         record_beacon(),
@@ -205,6 +206,27 @@ fn close_queue() -> Entry {
         weight: 2,
         may_matter: |_, _| true,
         draw: |_, _, &Subject { showtime, .. }| ShardCommand::CloseQueue(CloseQueue { showtime }),
+    }
+}
+
+fn close_unused() -> Entry {
+    Entry {
+        verb: "unused",
+        read: |Line { showtime, .. }| ShardCommand::CloseUnused(CloseUnused { showtime }),
+        samples: vec![(465, ShardCommand::CloseUnused(CloseUnused { showtime: SHOWTIME }))],
+        granted: vec![(ShardCommand::CloseUnused(CloseUnused { showtime: ShowtimeId::new(GROUP, 2) }), |world| {
+            script(world, "5s org sale fifo showtime=2")
+        })],
+        refused: |_| {
+            vec![
+                row!(CloseUnused, "NoSuchShowtime", |ask| ask.showtime = another()),
+                row!(CloseUnused, "InUse", "5s ann join showtime=2", |_ask| {}),
+                row!(CloseUnused, "WrongQueueState", "5s org pause showtime=2", |_ask| {}),
+            ]
+        },
+        weight: 1,
+        may_matter: |_, _| true,
+        draw: |_, _, &Subject { showtime, .. }| ShardCommand::CloseUnused(CloseUnused { showtime }),
     }
 }
 

@@ -71,6 +71,7 @@ impl Pair {
             Move::Drain => {
                 self.stored.merge(self.shard.drain_dirty());
                 self.since.clear();
+                super::tidying::pack_all(&mut self.shard);
                 Ok(())
             }
             Move::Restart => {

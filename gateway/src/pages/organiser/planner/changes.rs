@@ -48,6 +48,7 @@ fn fields(scene: &Scene, step: Step) -> Vec<Field> {
             Field::new("seats", &limits.seats),
             Field::new("minutes", &limits.minutes),
             Field::new("no-single", if limits.no_single { "1" } else { "" }),
+            Field::new("rush", if scene.outline.crowd.is_hot() { "1" } else { "" }),
             Field::new("rate", &limits.rate),
             Field::new("inside", &limits.inside),
             Field::new("claim", &limits.claim),

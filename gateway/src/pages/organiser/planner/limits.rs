@@ -11,7 +11,10 @@ const MINUTE: u64 = 60_000;
 const TIMES: u64 = 11;
 
 pub(super) fn read(scene: &mut Scene, form: &Form) -> Wrongs {
-    let mut wrong = Wrongs::new();
+    let (mut wrong, expects_rush) = (Wrongs::new(), !form.text("rush").is_empty());
+    if expects_rush != scene.outline.crowd.is_hot() {
+        scene.outline.crowd.own_group = Some(expects_rush);
+    }
     let sale = &mut scene.outline.sale;
     let seats = number(form, "seats", SEATS_PER_HOLD_MAX, &mut wrong);
     (sale.seats_per_hold_max, sale.seats_per_buyer_max) = (seats, seats);

@@ -31,6 +31,7 @@ impl Scene {
             visit.details.opens_late = self.outline.sale.opens_at.is_some_and(|at| at <= self.now);
             others::tell_of_others(&self, &mut visit.details).await;
         }
+        visit.details.office.expects_rush = self.outline.crowd.is_hot();
         let zone = self.outline.zone_among(&self.venues);
         // If somebody else has saved a change, a message of its own says so.
         let (theirs, problem) = match problem {

@@ -1,0 +1,127 @@
+//! What works as it is and could be better, and why groups have moved.
+
+use super::{Overview, voters};
+use crate::ids::NodeId;
+use crate::placement::Zones;
+use std::collections::BTreeMap;
+use std::fmt;
+use vestibule_engine::{GroupId, NodeState};
+use vestibule_proto::v1::Move;
+
+/// Something that an operator may want to change. As text it is a sentence that says how.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Advice {
+    /// There are more active nodes than shard groups, so some cannot lead one.
+    TooFewGroups {
+        /// Active nodes.
+        nodes: usize,
+        /// Shard groups.
+        groups: usize,
+    },
+    /// No shard group is placed on an active node.
+    Unused(NodeId),
+    /// Groups lose their majority if one zone is lost.
+    DecisiveZone {
+        /// Which.
+        zone: String,
+        /// How many.
+        groups: usize,
+    },
+    /// A node names no zone, and others do.
+    NoZone(NodeId),
+}
+
+impl fmt::Display for Advice {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::TooFewGroups { nodes, groups } => write!(
+                out,
+                "there are more nodes ({nodes}) than groups ({groups}), so not every node can lead one: `vestibule ctl groups \
+                 {}` makes more",
+                (2 * nodes).max(64)
+            ),
+            Self::Unused(node) => {
+                write!(out, "no group uses node {node}: `vestibule ctl rebalance` gives it its share")
+            }
+            Self::DecisiveZone { zone, groups } => write!(
+                out,
+                "if zone {zone} is lost, {groups} of the groups have no majority: it takes nodes in three zones"
+            ),
+            Self::NoZone(node) => {
+                write!(out, "node {node} names no zone, so it counts as one of its own: see `--zone`")
+            }
+        }
+    }
+}
+
+impl Overview {
+    /// What an operator may want to change. None of it is a fault.
+    pub fn advice(&self) -> Vec<Advice> {
+        let active = self.nodes.values().filter(|record| record.state == NodeState::Active);
+        let active: Vec<NodeId> = active.map(|record| record.node.0).collect();
+        let shards: Vec<_> = self.placements.values().filter(|it| it.group != GroupId::DIRECTORY).map(voters).collect();
+        if shards.is_empty() {
+            return Vec::new();
+        }
+        let (nodes, groups) = (active.len(), shards.len());
+        let mut advice = Vec::from_iter((nodes > groups).then_some(Advice::TooFewGroups { nodes, groups }));
+        let unused = active.iter().filter(|node| shards.iter().all(|voters| !voters.contains(node)));
+        advice.extend(unused.copied().map(Advice::Unused));
+
+        let (zones, mut decisive) = (Zones::of(self.answers()), BTreeMap::new());
+        for placement in self.placements.values() {
+            if let Some(zone) = zones.decisive(&voters(placement).into_iter().collect()) {
+                *decisive.entry(zone.to_owned()).or_insert(0) += 1;
+            }
+        }
+        advice.extend(decisive.into_iter().map(|(zone, groups)| Advice::DecisiveZone { zone, groups }));
+        let is_nameless = |node: &NodeId| !zones.is_empty() && self.is_there(*node) && zones.name(*node).is_none();
+        advice.extend(active.into_iter().filter(is_nameless).map(Advice::NoZone));
+        advice
+    }
+
+    /// The last changes of leaders and voters that the controller has made, the newest first. Elections are not among them.
+    pub fn moves(&self) -> Vec<&Move> {
+        let mut moves: Vec<&Move> = self.answers().flat_map(|report| report.moves.iter().rev()).collect();
+        moves.sort_by_key(|moved| std::cmp::Reverse(moved.at));
+        moves
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use vestibule_engine::{NodeNumber, NodeRecord, PlacementRecord};
+    use vestibule_proto::v1::StatusResponse;
+
+    /// Nodes in these zones, and all groups on the first three.
+    fn advice(zones: &[&str], groups: u32) -> Vec<Advice> {
+        let record = |id| NodeRecord {
+            node: NodeNumber(id),
+            address: String::new(),
+            incarnation: 1,
+            state: NodeState::Active,
+            version: 1,
+        };
+        let placement = |group| PlacementRecord { group, voters: [1, 2, 3].map(NodeNumber).into(), version: 1 };
+        let report =
+            |(node, zone): (u64, &&str)| StatusResponse { node, zone: (*zone).to_owned(), ..Default::default() };
+        let overview = Overview {
+            nodes: (1..=zones.len() as u64).map(|id| (id, record(id))).collect(),
+            placements: (0..=groups).map(GroupId).map(|group| (group, placement(group))).collect(),
+            reports: (1..).zip(zones).map(|node| (String::new(), Ok(report(node)))).collect(),
+            silence: None,
+        };
+        overview.advice()
+    }
+
+    #[test]
+    fn nodes_without_work_and_zones_that_decide_are_named() {
+        assert_eq!(advice(&["", "", ""], 3), []);
+        assert_eq!(advice(&["a", "b", "c"], 3), []);
+        assert_eq!(advice(&["", "", "", ""], 3), [Advice::TooFewGroups { nodes: 4, groups: 3 }, Advice::Unused(4)]);
+        let decisive = Advice::DecisiveZone { zone: "a".to_owned(), groups: 9 };
+        assert_eq!(advice(&["a", "", "a"], 8), [decisive, Advice::NoZone(2)]);
+    }
+}

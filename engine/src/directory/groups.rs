@@ -1,0 +1,227 @@
+//! `SetGroups`, `PlanGroups`, `KeepGroup`: which groups there are, and which of them gets a showtime.
+//!
+//! ```text
+//!   planned ──formed by the controller──▶ gets showtimes ◀──▶ kept for a hot one
+//! ```
+
+use super::rows::Dirty;
+use super::{Directory, check_version};
+use crate::group_state::Events;
+use crate::{
+    Company, Event, GroupId, GroupPlan, GroupRecord, KeepGroup, KeptGroup, Outcome, PlanGroups, Refusal, SetGroups,
+    ShowtimeId, ShowtimeRecord, ShowtimeState,
+};
+use std::cmp::Reverse;
+
+/// The most shard groups.
+const GROUPS_MAX: u32 = 1_024;
+
+/// The group of a new showtime.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Chosen {
+    pub(super) group: GroupId,
+    /// Whether it is to be kept for that showtime.
+    pub(super) is_own: bool,
+}
+
+/// A group while groups are chosen.
+struct Candidate {
+    group: GroupId,
+    /// Showtimes and drafts. Archived showtimes stay in their group, and count for the most that it can have.
+    ever: usize,
+    /// The same without archived ones.
+    load: usize,
+    is_kept: bool,
+}
+
+fn check_count(count: u32, least: u32) -> Result<(), Refusal> {
+    if !(1..=GROUPS_MAX).contains(&count) {
+        return Err(Refusal::out_of_bounds("count", format!("{count} is not between 1 and {GROUPS_MAX}")));
+    }
+    if count < least {
+        return Err(Refusal::out_of_bounds("count", format!("there are {least} groups already")));
+    }
+    Ok(())
+}
+
+impl Directory {
+    pub(super) fn set_groups(&mut self, ask: &SetGroups, events: &mut Events) -> Result<Outcome, Refusal> {
+        check_count(ask.count, self.group_count)?;
+        check_version(ask.expected_version, u64::from(self.group_count))?;
+
+        if ask.count > self.group_count {
+            self.group_count = ask.count;
+            self.dirty.insert(Dirty::Cluster);
+            events.push_group(Event::GroupsChanged { count: ask.count });
+        }
+        if self.groups_planned.take_if(|planned| *planned <= ask.count).is_some() {
+            self.dirty.insert(Dirty::GroupsPlanned);
+        }
+        Ok(Outcome::Done)
+    }
+
+    pub(super) fn plan_groups(&mut self, ask: &PlanGroups) -> Result<Outcome, Refusal> {
+        check_count(ask.count, self.last_group())?;
+
+        if ask.count > self.last_group() {
+            self.groups_planned = Some(ask.count);
+            self.dirty.insert(Dirty::GroupsPlanned);
+        }
+        Ok(Outcome::Done)
+    }
+
+    pub(super) fn keep_group(&mut self, ask: &KeepGroup) -> Result<Outcome, Refusal> {
+        let (showtime, group) = (ask.showtime, ask.showtime.group());
+        self.showtimes.get(&showtime).ok_or(Refusal::NoSuchShowtime)?;
+        let holder = self.kept_for(group).map(|kept| kept.showtime);
+        match (ask.until, holder) {
+            (Some(_), Some(other)) if other != showtime => return Err(Refusal::InUse),
+            (Some(_), None) if !self.may_keep_another(&self.candidates()) => {
+                return Err(Refusal::AtCapacity { what: "groups for hot sales".into() });
+            }
+            (Some(until), _) => self.kept.insert(group, KeptGroup { showtime, until }),
+            (None, _) if holder == Some(showtime) => self.kept.remove(&group),
+            (None, _) => return Ok(Outcome::Done),
+        };
+        self.dirty.insert(Dirty::Kept(group));
+        Ok(Outcome::Done)
+    }
+
+    /// The number of the last group, planned ones included.
+    pub(super) fn last_group(&self) -> u32 {
+        self.groups_planned.unwrap_or(self.group_count)
+    }
+
+    /// The shard groups and how many showtimes each has, archived ones not counted.
+    pub(super) fn group_records(&self) -> Vec<GroupRecord> {
+        let record = |group| {
+            let load = self.index.load(group);
+            GroupRecord { group, showtimes: (load.showtimes - load.archived) as u64 }
+        };
+        (1..=self.group_count).map(GroupId).map(record).collect()
+    }
+
+    pub(super) fn group_plan(&self) -> GroupPlan {
+        let kept = self.kept.keys().filter_map(|&group| Some((group, self.kept_for(group)?))).collect();
+        GroupPlan { count: self.group_count, planned: self.last_group(), kept }
+    }
+
+    pub(super) fn company(&self, id: ShowtimeId) -> Option<Company> {
+        let record = self.showtimes.get(&id)?;
+        let is_to_come = record.state != ShowtimeState::Archived && record.starts_at > self.state.now;
+        let candidates = self.candidates();
+        Some(Company {
+            others: (self.to_come(id.group()) - usize::from(is_to_come)) as u64,
+            elsewhere: self.emptiest(&candidates, None).map(|at| self.to_come(candidates[at].group) as u64),
+            kept: self.kept_for(id.group()),
+        })
+    }
+
+    /// Chooses a group for each of `count` more showtimes. With a `draft`, its showtime comes before those: it stays in
+    /// its group, unless it is hot and another is emptier.
+    pub(super) fn choose_groups(
+        &self,
+        draft: Option<ShowtimeId>,
+        count: usize,
+        is_hot: bool,
+    ) -> Result<Vec<Chosen>, Refusal> {
+        let mut candidates = self.candidates();
+        if candidates.is_empty() {
+            return Err(Refusal::NoGroups);
+        }
+        if self.showtimes.len() + self.drafts.len() + count > self.state.bounds.showtimes_max {
+            return Err(Refusal::AtCapacity { what: "showtimes".into() });
+        }
+        let mut choose = |home: Option<GroupId>| {
+            let at_home = home.map(|group| group.0 as usize - 1);
+            if let Some(at) = at_home {
+                candidates[at].ever -= 1;
+                candidates[at].load -= 1;
+            }
+            let own = if is_hot { self.emptiest(&candidates, home) } else { None };
+            let at = own.or(at_home).or_else(|| self.least_loaded(&candidates));
+            let chosen = &mut candidates[at.ok_or(Refusal::AtCapacity { what: "showtimes of all groups".into() })?];
+            chosen.ever += 1;
+            chosen.load += 1;
+            chosen.is_kept |= own.is_some();
+            Ok(Chosen { group: chosen.group, is_own: own.is_some() })
+        };
+        let homes = draft.map(|draft| Some(draft.group())).into_iter().chain((0..count).map(|_| None));
+        homes.map(&mut choose).collect()
+    }
+
+    /// Keeps the group of a new showtime for it, if it was chosen for that.
+    pub(super) fn keep_chosen(&mut self, chosen: Chosen, record: &ShowtimeRecord) {
+        if chosen.is_own {
+            let until = KeepGroup::usual_end(self.state.now, record.sale.opens_at, record.starts_at);
+            self.kept.insert(chosen.group, KeptGroup { showtime: record.showtime, until });
+            self.dirty.insert(Dirty::Kept(chosen.group));
+        }
+    }
+
+    fn kept_for(&self, group: GroupId) -> Option<KeptGroup> {
+        let is_on_sale = |id| self.showtimes.get(id).is_some_and(|record| record.state != ShowtimeState::Archived);
+        self.kept.get(&group).filter(|kept| kept.until > self.state.now && is_on_sale(&kept.showtime)).copied()
+    }
+
+    fn candidates(&self) -> Vec<Candidate> {
+        let candidate = |group| {
+            let load = self.index.load(group);
+            let ever = load.showtimes + load.drafts;
+            Candidate { group, ever, load: ever - load.archived, is_kept: self.kept_for(group).is_some() }
+        };
+        (1..=self.group_count).map(GroupId).map(candidate).collect()
+    }
+
+    fn may_keep_another(&self, candidates: &[Candidate]) -> bool {
+        2 * (candidates.iter().filter(|candidate| candidate.is_kept).count() + 1) <= candidates.len()
+    }
+
+    /// The showtimes of a group that have not begun, and its drafts.
+    fn to_come(&self, group: GroupId) -> usize {
+        self.index.starting_after(group, self.state.now) + self.index.load(group).drafts
+    }
+
+    fn with_room<'a>(&self, candidates: &'a [Candidate]) -> impl Iterator<Item = (usize, &'a Candidate)> + use<'a> {
+        let max = self.state.bounds.group_showtimes_max;
+        candidates.iter().enumerate().filter(move |(_, candidate)| candidate.ever < max)
+    }
+
+    /// The group for a hot showtime, if one more can be kept. Its draft is in `home`, and does not count there.
+    fn emptiest(&self, candidates: &[Candidate], home: Option<GroupId>) -> Option<usize> {
+        let rank = |&(_, candidate): &(usize, &Candidate)| {
+            let is_home = Some(candidate.group) == home;
+            (self.to_come(candidate.group) - usize::from(is_home), !is_home, Reverse(candidate.group))
+        };
+        let free = self.with_room(candidates).filter(|(_, candidate)| !candidate.is_kept);
+        free.min_by_key(rank).map(|(at, _)| at).filter(|_| self.may_keep_another(candidates))
+    }
+
+    /// The group for any other showtime.
+    fn least_loaded(&self, candidates: &[Candidate]) -> Option<usize> {
+        let free = self.group_count / self.state.bounds.groups_per_free;
+        let last_usual = if self.state.rules().leaves_groups_free { self.group_count - free } else { self.group_count };
+        let rank = |&(at, it): &(usize, &Candidate)| (it.is_kept, it.group.0 > last_usual, it.load, at);
+        self.with_room(candidates).min_by_key(rank).map(|(at, _)| at)
+    }
+
+    pub(super) fn audit_groups(&self) -> Result<(), String> {
+        if self.groups_planned.is_some_and(|planned| planned <= self.group_count || planned > GROUPS_MAX) {
+            return Err("groups are planned that there are, or cannot be".into());
+        }
+        let is_theirs = |(group, kept): (&GroupId, &KeptGroup)| {
+            kept.showtime.group() == *group && self.showtimes.contains_key(&kept.showtime)
+        };
+        if !self.kept.iter().all(is_theirs) {
+            return Err("a group is kept for a showtime that it does not have".into());
+        }
+        match self
+            .renamed
+            .iter()
+            .find(|(draft, id)| self.showtimes.contains_key(draft) || !self.showtimes.contains_key(id))
+        {
+            Some((draft, id)) => Err(format!("the draft {draft} has not become {id}")),
+            None => Ok(()),
+        }
+    }
+}

@@ -1,0 +1,141 @@
+//! Groups that are planned or kept, and the group of each new showtime.
+
+use super::{Model, bounds};
+use crate::*;
+
+/// The group of a new showtime, and whether it is kept for it.
+pub(super) type Choice = (GroupId, bool);
+
+impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_groups(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
+        match command {
+            DirectoryCommand::PlanGroups(PlanGroups { count }) => {
+                if *count == 0 || *count > 1_024 {
+                    return Err(bounds("count", format!("{count} is not between 1 and 1024")));
+                }
+                if *count < self.all_groups() {
+                    return Err(bounds("count", format!("there are {} groups already", self.all_groups())));
+                }
+                self.planned = *count;
+            }
+            DirectoryCommand::KeepGroup(KeepGroup { showtime, until }) => {
+                if self.showtimes.iter().all(|record| record.showtime != *showtime) {
+                    return Err(Refusal::NoSuchShowtime);
+                }
+                let holder = self.group_plan().kept.get(&showtime.group()).map(|kept| kept.showtime);
+                if until.is_some() && holder.is_some_and(|holder| holder != *showtime) {
+                    return Err(Refusal::InUse);
+                }
+                if until.is_some() && holder.is_none() && self.group_plan().kept.len() >= self.groups as usize / 2 {
+                    return Err(Refusal::AtCapacity { what: "groups for hot sales".into() });
+                }
+                if until.is_some() || holder == Some(*showtime) {
+                    self.kept.push(KeptGroup { showtime: *showtime, until: until.unwrap_or_default() });
+                }
+            }
+            _ => return Ok(None),
+        }
+        Ok(Some(Outcome::Done))
+    }
+
+    /// How many groups there are, with the planned ones.
+    pub(in crate::directory) fn all_groups(&self) -> u32 {
+        self.groups.max(self.planned)
+    }
+
+    pub(super) fn group_plan(&self) -> GroupPlan {
+        let mut kept: std::collections::BTreeMap<_, _> =
+            self.kept.iter().map(|it| (it.showtime.group(), *it)).collect();
+        let is_archived = |id| self.showtimes.iter().any(|it| it.showtime == id && it.state == ShowtimeState::Archived);
+        kept.retain(|_, kept| kept.until > self.now && !is_archived(kept.showtime));
+        GroupPlan { count: self.groups, planned: self.all_groups(), kept }
+    }
+
+    pub(super) fn company(&self, id: ShowtimeId) -> Option<Company> {
+        self.showtimes.iter().find(|record| record.showtime == id)?;
+        Some(Company {
+            others: self.to_come(id.group(), Some(id)),
+            elsewhere: self.own_group(None, &[]).map(|group| self.to_come(group, None)),
+            kept: self.group_plan().kept.get(&id.group()).copied(),
+        })
+    }
+
+    /// How many showtimes of a group are not archived.
+    pub(super) fn load(&self, group: u32) -> u64 {
+        let of_group = |showtime: &&ShowtimeRecord| {
+            showtime.showtime.group() == GroupId(group) && showtime.state != ShowtimeState::Archived
+        };
+        self.showtimes.iter().filter(of_group).count() as u64
+    }
+
+    /// The showtimes that have not begun and the drafts of a group, except one.
+    fn to_come(&self, group: GroupId, except: Option<ShowtimeId>) -> u64 {
+        let ahead = self.showtimes.iter().filter(|it| it.state != ShowtimeState::Archived && it.starts_at > self.now);
+        let all = ahead.map(|record| record.showtime).chain(self.drafts.iter().map(|draft| draft.showtime));
+        all.filter(|id| id.group() == group && Some(*id) != except).count() as u64
+    }
+
+    /// The drafts of a group without the one that is published, and the new showtimes that it has got so far.
+    fn more(&self, group: GroupId, draft: Option<ShowtimeId>, chosen: &[Choice]) -> usize {
+        let drafts = self.drafts.iter().filter(|it| it.showtime.group() == group && Some(it.showtime) != draft);
+        drafts.count() + chosen.iter().filter(|(other, _)| *other == group).count()
+    }
+
+    /// The groups below their limit. Archived showtimes count for it.
+    fn with_room(&self, draft: Option<ShowtimeId>, chosen: &[Choice]) -> Vec<GroupId> {
+        let shown = |group| self.showtimes.iter().filter(|showtime| showtime.showtime.group() == group).count();
+        let has_room =
+            |&group: &GroupId| shown(group) + self.more(group, draft, chosen) < self.bounds.group_showtimes_max;
+        (1..=self.groups).map(GroupId).filter(has_room).collect()
+    }
+
+    fn kept_with(&self, chosen: &[Choice]) -> Vec<GroupId> {
+        let new = chosen.iter().filter(|(_, is_kept)| *is_kept).map(|(group, _)| *group);
+        self.group_plan().kept.into_keys().chain(new).collect()
+    }
+
+    fn own_group(&self, draft: Option<ShowtimeId>, chosen: &[Choice]) -> Option<GroupId> {
+        let kept = self.kept_with(chosen);
+        let mut free = self.with_room(draft, chosen);
+        free.retain(|group| !kept.contains(group) && kept.len() < self.groups as usize / 2);
+        // Only the first showtime is the draft.
+        let own = draft.filter(|_| chosen.is_empty());
+        free.reverse();
+        free.sort_by_key(|&group| (self.to_come(group, own), own.is_none_or(|own| own.group() != group)));
+        free.first().copied()
+    }
+
+    /// The groups of the showtime of a draft, if there is one, and of `count` more, one after the other.
+    pub(super) fn free_groups(
+        &self,
+        draft: Option<ShowtimeId>,
+        count: usize,
+        is_hot: bool,
+    ) -> Result<Vec<Choice>, Refusal> {
+        if self.groups == 0 {
+            return Err(Refusal::NoGroups);
+        }
+        if self.showtimes.len() + self.drafts.len() + count > self.bounds.showtimes_max {
+            return Err(Refusal::AtCapacity { what: "showtimes".into() });
+        }
+        let free = if self.level < 3 { 0 } else { self.groups / self.bounds.groups_per_free };
+        let mut chosen: Vec<Choice> = Vec::new();
+        while chosen.len() < count + draft.iter().len() {
+            let (mut usual, kept) = (self.with_room(draft, &chosen), self.kept_with(&chosen));
+            let load = |group: GroupId| self.load(group.0) + self.more(group, draft, &chosen) as u64;
+            usual.sort_by_key(|&group| (kept.contains(&group), group.0 + free > self.groups, load(group)));
+            let usual = draft.filter(|_| chosen.is_empty()).map(|draft| draft.group()).or(usual.first().copied());
+            let own = if is_hot { self.own_group(draft, &chosen) } else { None };
+            let group = own.or(usual).ok_or(Refusal::AtCapacity { what: "showtimes of all groups".into() })?;
+            chosen.push((group, own.is_some()));
+        }
+        Ok(chosen)
+    }
+
+    /// Keeps the group of a new showtime until a week after its opening, and no longer than until it begins.
+    pub(super) fn keep_for(&mut self, record: &ShowtimeRecord) {
+        let week_after = record.sale.opens_at.map_or(u64::MAX, |at| at.0.max(self.now.0).saturating_add(604_800_000));
+        self.kept.push(KeptGroup { showtime: record.showtime, until: Timestamp(record.starts_at.0.min(week_after)) });
+    }
+}

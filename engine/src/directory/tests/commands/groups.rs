@@ -1,0 +1,62 @@
+//! The commands that plan groups and keep them.
+
+use super::*;
+
+pub(super) fn entries() -> Vec<Entry> {
+    vec![plan_groups_entry(), keep_group_entry()]
+}
+
+fn plan(count: u32) -> DirectoryCommand {
+    DirectoryCommand::PlanGroups(PlanGroups { count })
+}
+
+fn keep(group: u32, counter: u64) -> DirectoryCommand {
+    let showtime = ShowtimeId::new(GroupId(group), counter);
+    DirectoryCommand::KeepGroup(KeepGroup { showtime, until: Some(Timestamp(9_000_000)) })
+}
+
+fn plan_groups_entry() -> Entry {
+    Entry {
+        verb: "grow",
+        read: |words| plan(words.name().parse().unwrap()),
+        samples: vec![(394, plan(5))],
+        granted: vec![(plan(3), nothing)],
+        refused: || vec![row!(PlanGroups, "OutOfBounds", |ask| ask.count = 1)],
+        draw: |dice, model| match dice.below(10) {
+            0 => plan(dice.pick(&[0, 1, 1_025])),
+            _ => plan(model.all_groups() + dice.below(2) as u32),
+        },
+    }
+}
+
+/// Keeps a group for another showtime than the first: the second is in group 2, the third in group 1.
+fn keep_other(world: &mut Directory, group: u32, counter: u64) {
+    while world.showtimes.len() < 3 {
+        run(world, schedule(1, 100, 1)).unwrap();
+    }
+    let showtime = ShowtimeId::new(GroupId(group), counter);
+    world.kept.insert(GroupId(group), KeptGroup { showtime, until: Timestamp(9_000_000) });
+}
+
+fn keep_group_entry() -> Entry {
+    Entry {
+        verb: "keep",
+        read: |words| {
+            let until = words.option("until").map(|text| Timestamp(script::millis(&text)));
+            DirectoryCommand::KeepGroup(KeepGroup { showtime: script::showtime_id(&words.name()), until })
+        },
+        samples: vec![(396, keep(1, 1))],
+        granted: vec![(keep(1, 1), nothing)],
+        refused: || {
+            vec![
+                row!(KeepGroup, "NoSuchShowtime", |ask| ask.showtime = ShowtimeId::new(GroupId(1), 9)),
+                row!(KeepGroup, "InUse", |world| keep_other(world, 1, 3), |_ask| {}),
+                row!(KeepGroup, "AtCapacity", |world| keep_other(world, 2, 2), |_ask| {}),
+            ]
+        },
+        draw: |dice, model| {
+            let until = (!dice.one_in(5)).then(|| Timestamp(model.now.0 + dice.pick(&[0, 1_000, 1 << 40, 1 << 40])));
+            DirectoryCommand::KeepGroup(KeepGroup { showtime: any::showtime(dice, model).0, until })
+        },
+    }
+}

@@ -1,0 +1,157 @@
+//! What is old is packed, and nobody can tell.
+
+use super::random::log;
+use super::*;
+
+const DAY: u64 = 86_400_000;
+/// Orders of the old show: two full pages and more.
+const ORDERS: u64 = 150;
+
+/// Packs everything that may be packed, and drops what reading has unpacked.
+pub(super) fn pack_all(shard: &mut Shard) {
+    tidy(shard, Timestamp(u64::MAX));
+}
+
+/// Two rounds: a showtime that was read is dropped in the second.
+fn tidy(shard: &mut Shard, before: Timestamp) {
+    (0..2).for_each(|_| while shard.tidy(before) {});
+}
+
+fn send(shard: &mut Shard, at: u64, command: ShardCommand) -> Result<Outcome, Refusal> {
+    let request = Some(RequestId(u128::from(shard.last_sequence()) << 64 | u128::from(at)));
+    shard.apply(Timestamp(at), &[Envelope { request, command }]).remove(0).result
+}
+
+fn pay(number: u64) -> ShardCommand {
+    let (order, payment) = (OrderId::new(GROUP, number), PaymentId(number));
+    ShardCommand::RecordPayment(RecordPayment {
+        order,
+        payment,
+        outcome: PaymentOutcome::Succeeded,
+        amount: eur(1_000),
+    })
+}
+
+/// A show that was sold on day 0 and ended on day 1. The first order was never paid.
+fn old_show() -> Shard {
+    let (mut shard, showtime) = (Shard::new(GROUP), showtime_id());
+    let (opens_at, closes_at) = (Some(Timestamp(5)), Some(Timestamp(DAY)));
+    let mut map = Arc::unwrap_or_clone(small_venue());
+    map.areas[0].capacity = 1_000;
+    let create = CreateShowtime {
+        showtime,
+        organisation: OrganisationId(1),
+        seat_map: Arc::new(map),
+        prices: vec![eur(5_000), eur(3_000), eur(1_000)],
+        sale: Sale { method: Method::Passthrough, opens_at, closes_at, ..Sale::default() },
+        draw_secret: [1; 32],
+    };
+    send(&mut shard, 0, ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })).unwrap();
+    send(&mut shard, 1, ShardCommand::CreateShowtime(create)).unwrap();
+    for number in 1..=ORDERS {
+        let (user, choice) = (UserId(number.into()), SeatChoice::Area { area: AreaId(0), quantity: 1 });
+        let hold = HoldSeats { showtime, user, ticket: None, channel: None, choice };
+        send(&mut shard, 10, ShardCommand::HoldSeats(hold)).unwrap();
+        let order = PlaceOrder { hold: HoldId::new(GROUP, number), user, email: "ann@example.org".into() };
+        send(&mut shard, 10, ShardCommand::PlaceOrder(order)).unwrap();
+        if number > 1 {
+            send(&mut shard, 10, pay(number)).unwrap();
+        }
+    }
+    while let Some(due) = shard.next_due().filter(|due| due.0 <= DAY) {
+        shard.apply(due, &[]);
+    }
+    assert_eq!(shard.showtimes[&showtime].live_holds, 0);
+    shard.drain_dirty();
+    shard
+}
+
+/// How many showtimes and pages of orders take all their memory.
+fn unpacked(shard: &Shard) -> (usize, usize) {
+    (shard.showtimes.unpacked(), shard.orders.pages_unpacked())
+}
+
+#[test]
+fn only_what_is_old_is_packed_and_only_what_is_needed_is_unpacked() {
+    let mut shard = old_show();
+    tidy(&mut shard, Timestamp(9));
+    assert_eq!(unpacked(&shard), (1, 3));
+    tidy(&mut shard, Timestamp(DAY - 1));
+    assert_eq!(unpacked(&shard), (1, 1), "the last page is not full");
+    tidy(&mut shard, Timestamp(DAY));
+    assert_eq!(unpacked(&shard), (0, 1));
+
+    let rows = shard.rows();
+    shard.query(&ShardQuery::Belongings(UserId(9_999)));
+    shard.query(&ShardQuery::Beacons);
+    assert_eq!(unpacked(&shard), (0, 1));
+    assert!(rows == old_show().rows() && shard.drain_dirty().is_empty());
+    let theirs = ShardQuery::Belongings(UserId(70));
+    assert_eq!(shard.query(&theirs), old_show().query(&theirs));
+    assert_eq!(unpacked(&shard), (1, 2));
+    tidy(&mut shard, Timestamp(DAY));
+    assert_eq!(unpacked(&shard), (0, 1));
+    let report = ShardQuery::Report(showtime_id());
+    assert_eq!(shard.query(&report), old_show().query(&report));
+}
+
+#[test]
+fn a_late_payment_is_applied_alike_whether_or_not_a_replica_has_packed() {
+    let (mut packed, mut plain) = (old_show(), old_show());
+    pack_all(&mut packed);
+    let replies = [&mut packed, &mut plain].map(|shard| send(shard, 400 * DAY, pay(1)).unwrap());
+    assert_eq!(replies[0], replies[1]);
+    assert_eq!(unpacked(&packed), (1, 2));
+    assert_eq!(packed.drain_dirty(), plain.drain_dirty());
+    pack_all(&mut packed);
+    assert_eq!((unpacked(&packed), packed.digest()), ((0, 1), plain.digest()));
+    packed.audit().unwrap();
+}
+
+#[test]
+fn packing_shows_in_no_reply_and_no_row() {
+    let mut rested = 0;
+    for seed in 0..30 {
+        let [mut packed, mut plain] = [(); 2].map(|()| Shard::with_bounds(GROUP, Bounds::SMALL));
+        for (at, envelope) in log(20_000 + seed, 500) {
+            let batch = std::slice::from_ref(&envelope);
+            assert_eq!(packed.apply(at, batch), plain.apply(at, batch), "seed {seed}: {envelope:?}");
+            assert!(packed.drain_dirty() == plain.drain_dirty(), "seed {seed}: other rows after {envelope:?}");
+            // Single steps leave showtimes half compressed.
+            (0..=seed % 3).for_each(|_| _ = packed.tidy(Timestamp(u64::MAX)));
+            rested += packed.showtimes.len() - packed.showtimes.unpacked();
+        }
+        assert!(packed.rows() == plain.rows(), "seed {seed}");
+        packed.audit().unwrap();
+    }
+    assert!(rested >= 1_000, "showtimes rested {rested} times");
+}
+
+#[test]
+fn an_idle_group_says_when_a_tick_would_forget_something() {
+    let mut shard = old_show();
+    assert!(!shard.has_expired(Timestamp(DAY - 1)) && shard.has_expired(Timestamp(2 * DAY)));
+    shard.apply(Timestamp(2 * DAY), &[Envelope { request: None, command: ShardCommand::Tick }]);
+    assert!(!shard.has_expired(Timestamp(400 * DAY)));
+}
+
+#[test]
+fn the_nearest_opening_is_that_of_a_sale_that_has_not_ended() {
+    let (mut shard, showtime) = (old_show(), ShowtimeId::new(GROUP, 2));
+    assert_eq!(shard.opening_near(Timestamp(DAY)), None);
+    let create = CreateShowtime {
+        showtime,
+        organisation: OrganisationId(1),
+        seat_map: small_venue(),
+        prices: vec![eur(5_000), eur(3_000), eur(1_000)],
+        sale: Sale { opens_at: Some(Timestamp(3 * DAY)), ..Sale::default() },
+        draw_secret: [1; 32],
+    };
+    send(&mut shard, DAY, ShardCommand::CreateShowtime(create)).unwrap();
+    let patch = SalePatch { opens_at: Some(Some(Timestamp(4 * DAY))), ..SalePatch::default() };
+    send(&mut shard, DAY, ShardCommand::UpdateSale(UpdateSale { showtime, patch })).unwrap();
+    let loaded = Shard::load(GROUP, shard.rows().into_iter()).unwrap();
+    for at in [0, 3 * DAY, 5 * DAY].map(Timestamp) {
+        assert_eq!([&shard, &loaded].map(|shard| shard.opening_near(at)), [Some(Timestamp(4 * DAY)); 2]);
+    }
+}

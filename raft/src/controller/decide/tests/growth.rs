@@ -1,0 +1,112 @@
+//! More groups, zones, leaders by cost, and the calm around an opening.
+
+use super::*;
+use crate::controller::reasons::explain;
+use std::time::Duration;
+use vestibule_cluster::placement::Zones;
+
+const ALL: [NodeId; 3] = [1, 2, 3];
+const FOUR: [(NodeId, NodeState); 4] = [(1, ACTIVE), (2, ACTIVE), (3, ACTIVE), (4, ACTIVE)];
+
+/// A group on nodes 1 to 3 that costs so many hundredths of a core.
+fn costing(leader: NodeId, percent: u64) -> SeenGroup {
+    let mut group = group(&ALL, leader, &ALL);
+    group.led.iter_mut().for_each(|led| (led.cost, led.has_history) = (percent * 10_000, true));
+    group
+}
+
+fn told(view: &View) -> Vec<String> {
+    steps(view).iter().filter_map(|step| explain(view, step)).map(|(what, why)| format!("{what}: {why}")).collect()
+}
+
+fn change(view: &mut View, group: u32, change: impl FnOnce(&mut SeenGroup)) {
+    change(view.groups.get_mut(&GroupId(group)).expect("it is there"));
+}
+
+fn silence(view: &mut View, node: NodeId) {
+    view.nodes.get_mut(&node).expect("it is there").answers = false;
+    view.groups.values_mut().for_each(|group| _ = group.hosts.remove(&node));
+}
+
+#[test]
+fn planned_groups_get_showtimes_in_order_once_they_are_formed_and_follow_the_rules() {
+    let mut grown = view(&THREE, [1, 2, 3, 1, 2].map(|leader| costing(leader, 0)).into());
+    grown.group_count = 1;
+    for id in [0, 1, 2, 4] {
+        change(&mut grown, id, |group| group.led.iter_mut().for_each(|led| led.level = 3));
+    }
+    silence(&mut grown, 3);
+    assert_eq!(steps(&grown), [Step::CountIn { from: 1, to: 2 }, Step::Raise { group: GroupId(3), to: 3 }]);
+    change(&mut grown, 2, |group| group.led = None);
+    assert!(!steps(&grown).iter().any(|step| matches!(step, Step::CountIn { .. })));
+}
+
+#[test]
+fn a_planned_group_is_formed_where_it_was_placed_although_a_node_is_lost_for_good() {
+    let mut directory = group(&[1, 2, 4], 1, &[1, 2, 4]);
+    directory.led.iter_mut().for_each(|led| led.learners = nodes([3]));
+    let planned =
+        SeenGroup { wanted: nodes(ALL), version: 1, hosts: ALL.map(|it| (it, false)).into(), ..Default::default() };
+    let mut grown = view(&[(1, ACTIVE), (2, ACTIVE), (3, NodeState::Leaving), (4, ACTIVE)], vec![directory, planned]);
+    grown.group_count = 0;
+    silence(&mut grown, 3);
+    assert_eq!(steps(&grown), [Step::Form { group: GroupId(1), on: 2, voters: nodes(ALL), placement: 1 }]);
+    silence(&mut grown, 2);
+    assert_eq!(steps(&grown), []);
+}
+
+#[test]
+fn busy_groups_part_whatever_the_numbers_and_the_hottest_stays() {
+    let led =
+        |costs: &[(NodeId, u64)]| view(&THREE, costs.iter().map(|&(leader, cost)| costing(leader, cost)).collect());
+    let crowded = led(&[(2, 0), (2, 0), (3, 30), (3, 0), (1, 90), (1, 20)]);
+    assert_eq!(
+        told(&crowded),
+        [
+            "node 2 takes the lead of g5 from node 1: the busy groups of node 1 cost 110 % of a core, those of node 2 0 %"
+        ]
+    );
+    assert_eq!(steps(&led(&[(2, 0), (2, 0), (3, 30), (3, 0), (1, 90), (2, 20)])), []);
+    assert_eq!(steps(&led(&[(1, 24), (1, 22), (2, 20), (3, 19)])), [], "it would be hardly better");
+    assert_eq!(
+        told(&led(&[(1, 90), (1, 0), (3, 0)])),
+        ["node 2 takes the lead of g1 from node 1: node 1 led 2 groups, and node 2 led 0"]
+    );
+
+    let mut planned = led(&[(2, 0), (3, 0), (1, 0), (1, 0)]);
+    assert_eq!(steps(&planned), []);
+    [2, 3].into_iter().for_each(|id| change(&mut planned, id, |group| group.is_kept = true));
+    assert_eq!(steps(&planned), [Step::Transfer { group: GroupId(2), leader: 1, to: 2 }]);
+}
+
+#[test]
+fn nothing_moves_around_an_opening_unless_a_node_is_lost() {
+    let mut opening = view(&FOUR, vec![costing(1, 0), costing(1, 90), costing(1, 90)]);
+    opening.calm = Some((GroupId(1), Duration::from_secs(400)));
+    let joins = Step::AddLearner { group: GroupId(0), leader: 1, node: 4, seen: membership(5) };
+    assert_eq!(steps(&opening), [joins]);
+    change(&mut opening, 0, |group| group.led.iter_mut().for_each(|led| led.learners = nodes([4])));
+    assert_eq!(decide(&opening, true), Decision::default());
+
+    change(&mut opening, 2, |group| group.wanted = nodes([1, 2, 4]));
+    let obstacles = vec!["a sale of g1 opens about now: groups stay where they are for 7 min more".to_owned()];
+    assert_eq!(decide(&opening, true), Decision { steps: Vec::new(), obstacles });
+    let moves = [Step::AddLearner { group: GroupId(2), leader: 1, node: 4, seen: membership(5) }];
+    assert_eq!(steps(&View { calm: None, ..opening.clone() }), moves);
+    silence(&mut opening, 3);
+    assert_eq!(steps(&opening), moves);
+}
+
+#[test]
+fn a_group_with_two_copies_in_one_zone_moves_one_and_says_so() {
+    let report = |(node, zone): (u64, &str)| v1::StatusResponse { node, zone: zone.to_owned(), ..Default::default() };
+    let mut zoned = view(&FOUR, vec![costing(1, 0)]);
+    zoned.zones = Zones::of(&[(1, "a"), (2, "a"), (3, "b"), (4, "c")].map(report));
+    change(&mut zoned, 0, |group| group.led.iter_mut().for_each(|led| led.learners = nodes([4])));
+    assert_eq!(steps(&zoned), [Step::Place { group: GroupId(0), voters: nodes([1, 3, 4]), expected: 1 }]);
+    change(&mut zoned, 0, |group| {
+        (group.wanted, _) = (nodes([1, 3, 4]), group.hosts.insert(4, true));
+        group.led.iter_mut().for_each(|led| _ = led.matched.insert(4, 1_000));
+    });
+    assert_eq!(told(&zoned), ["g0 moves from node 2 to node 4: it had two copies in one zone"]);
+}

@@ -1,0 +1,67 @@
+//! Says for operators why a step moves something.
+
+use super::decide::Step;
+use super::leaders::{burdens, busy_cost};
+use super::view::View;
+use crate::types::NodeId;
+use std::collections::BTreeSet;
+use vestibule_engine::{GroupId, NodeState};
+
+/// What a step moves, and why. `None` if it changes no leader and no voters.
+pub(super) fn explain(view: &View, step: &Step) -> Option<(String, String)> {
+    match step {
+        &Step::Transfer { group, leader, to } => Some((
+            format!("node {to} takes the lead of {group} from node {leader}"),
+            of_transfer(view, group, leader, to)?,
+        )),
+        Step::SetVoters { group, voters, .. } if !voters.is_empty() => of_voters(view, *group, voters),
+        _ => None,
+    }
+}
+
+/// Why a node has to give something up, if that is because of the node itself.
+fn of_node(view: &View, id: NodeId) -> Option<String> {
+    let node = view.nodes.get(&id)?;
+    match node.state {
+        NodeState::Active => None,
+        NodeState::Draining => Some(format!("node {id} is being drained")),
+        NodeState::Leaving | NodeState::Removed => Some(format!("node {id} is being removed")),
+    }
+}
+
+fn of_transfer(view: &View, id: GroupId, from: NodeId, to: NodeId) -> Option<String> {
+    let (group, burdens) = (view.groups.get(&id)?, burdens(view));
+    let (had, has) = (burdens.get(&from)?, burdens.get(&to)?);
+    let leads_kept =
+        || view.groups.values().any(|it| it.is_kept && it.led.as_ref().is_some_and(|led| led.leader == from));
+    Some(of_node(view, from).unwrap_or_else(|| match busy_cost(group) {
+        _ if view.is_ailing(from) => format!("node {from} has trouble with its disk, its clock or its certificate"),
+        _ if !group.wanted.contains(&from) => format!("node {from} leaves the group"),
+        Some(_) if leads_kept() => {
+            format!("node {from} leads a group that is kept for a hot sale, and one more that is busy or kept")
+        }
+        Some(_) => format!(
+            "the busy groups of node {from} cost {} % of a core, those of node {to} {} %",
+            had.cost / 10_000,
+            has.cost / 10_000
+        ),
+        None => format!("node {from} led {} groups, and node {to} led {}", had.groups, has.groups),
+    }))
+}
+
+fn of_voters(view: &View, id: GroupId, voters: &BTreeSet<NodeId>) -> Option<(String, String)> {
+    let before = &view.groups.get(&id)?.led.as_ref()?.voters;
+    let (goes, comes) = (before.difference(voters).next().copied(), voters.difference(before).next().copied());
+    let what = match (goes, comes) {
+        (Some(goes), Some(comes)) => format!("{id} moves from node {goes} to node {comes}"),
+        (Some(goes), None) => format!("{id} leaves node {goes}"),
+        (None, comes) => format!("{id} comes to node {}", comes?),
+    };
+    let wanted = &view.groups[&id].wanted;
+    let why = before.difference(wanted).find_map(|node| of_node(view, *node)).unwrap_or_else(|| match () {
+        () if before.len() < wanted.len() => "it had too few copies".to_owned(),
+        () if view.zones.count(wanted) > view.zones.count(before) => "it had two copies in one zone".to_owned(),
+        () => "an operator has spread the groups".to_owned(),
+    });
+    Some((what, why))
+}

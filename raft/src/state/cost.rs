@@ -1,0 +1,48 @@
+//! What the commands of a group have cost lately. It is counted by log time, so every replica has the same figure, and a
+//! new leader has it at once.
+
+use vestibule_engine::Timestamp;
+
+/// The processor time that three nodes spend on an entry, and on each command in it, in microseconds: see
+/// `docs/performance.md`.
+const ENTRY_MICROS: f64 = 1_000.0;
+const COMMAND_MICROS: f64 = 14.0;
+/// After so many seconds, an entry counts about a third.
+const FADING_SECS: f64 = 10.0;
+
+/// A mean in which old entries fade.
+#[derive(Debug, Default)]
+pub(super) struct Cost {
+    micros_a_second: f64,
+    at: Timestamp,
+}
+
+impl Cost {
+    pub(super) fn add_entry(&mut self, at: Timestamp, commands: usize) {
+        let micros = ENTRY_MICROS + COMMAND_MICROS * commands as f64;
+        *self = Self { micros_a_second: self.faded(at) + micros / FADING_SECS, at };
+    }
+
+    pub(super) fn micros_a_second(&self, now: Timestamp) -> u64 {
+        self.faded(now) as u64
+    }
+
+    fn faded(&self, now: Timestamp) -> f64 {
+        let secs = now.0.saturating_sub(self.at.0) as f64 / 1_000.0;
+        self.micros_a_second * (-secs / FADING_SECS).exp()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_steady_load_is_told_as_it_is_and_fades_when_it_ends() {
+        let mut cost = Cost::default();
+        // A hundred entries a second, each of 2.4 ms.
+        (0..10_000).for_each(|entry| cost.add_entry(Timestamp(10 * entry), 100));
+        assert!(cost.micros_a_second(Timestamp(100_000)).abs_diff(240_000) < 1_000);
+        assert!(cost.micros_a_second(Timestamp(160_000)) < 1_000);
+    }
+}

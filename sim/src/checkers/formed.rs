@@ -1,0 +1,93 @@
+//! A group that is added gets shows only once it is formed: it has a leader, and has agreed on its level. As the emptiest
+//! group it would get the very next show, whose organiser and buyers would wait for a group that may never come.
+
+use super::{Checker, Look};
+use crate::history::Ask;
+use crate::player::Told;
+use std::collections::BTreeSet;
+use vestibule_engine::{DirectoryCommand, GroupId, Outcome, ShardCommand};
+
+/// See the module's documentation.
+#[derive(Default)]
+pub struct Formed {
+    /// The groups that the cluster began with.
+    founded: u32,
+    /// Those that have agreed on a level.
+    formed: BTreeSet<GroupId>,
+}
+
+fn granted(look: &Look) -> impl Iterator<Item = (GroupId, &Told)> {
+    let commands = look.played.iter().flat_map(|played| played.commands.iter().map(|told| (played.group, told)));
+    commands.filter(|(_, told)| told.reply.result.is_ok())
+}
+
+fn of_directory(told: &Told) -> Option<&DirectoryCommand> {
+    if let Ask::Directory(command) = &told.ask { Some(command) } else { None }
+}
+
+/// The numbers of groups that were planned in this step.
+pub(crate) fn planned(look: &Look) -> impl Iterator<Item = u32> {
+    granted(look).filter_map(|(_, told)| match of_directory(told)? {
+        DirectoryCommand::PlanGroups(ask) => Some(ask.count),
+        _ => None,
+    })
+}
+
+impl Formed {
+    fn is_formed(&self, group: GroupId) -> bool {
+        group.0 <= self.founded || self.formed.contains(&group)
+    }
+}
+
+impl Checker for Formed {
+    fn name(&self) -> &'static str {
+        "formed"
+    }
+
+    fn observe(&mut self, look: &Look) -> Result<(), String> {
+        let is_raise =
+            |told: &Told| matches!(&told.ask, Ask::Shard(ask) if matches!(**ask, ShardCommand::RaiseLevel(_)));
+        self.formed.extend(granted(look).filter(|(_, told)| is_raise(told)).map(|(group, _)| group));
+        for (_, told) in granted(look) {
+            match (of_directory(told), &told.reply.result) {
+                (Some(DirectoryCommand::SetGroups(ask)), _) if self.founded == 0 => self.founded = ask.count,
+                (Some(DirectoryCommand::SetGroups(ask)), _) => {
+                    if let Some(group) = (1..=ask.count).map(GroupId).find(|group| !self.is_formed(*group)) {
+                        return Err(format!("{group} gets shows from now on, and is not formed"));
+                    }
+                }
+                (_, Ok(Outcome::ShowtimeStored { showtime })) if !self.is_formed(showtime.showtime.group()) => {
+                    return Err(format!("{} is given to a group that is not formed", showtime.showtime));
+                }
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::stage::Stage;
+    use super::*;
+    use vestibule_engine::{LEVEL_MAX, RaiseLevel, SetGroups};
+
+    /// A look in which the directory has counted so many groups in.
+    fn counted(stage: &mut Stage, count: u32) -> Look {
+        let mut look = stage.run(ShardCommand::Tick);
+        let command = DirectoryCommand::SetGroups(SetGroups { expected_version: None, count });
+        look.played[0].commands[0].ask = Ask::Directory(Box::new(command));
+        look
+    }
+
+    #[test]
+    fn a_group_that_is_counted_in_before_it_is_formed_is_noticed() {
+        let (mut stage, mut checker) = (Stage::without_line(), Formed::default());
+        checker.observe(&counted(&mut stage, 2)).expect("the first groups are formed afterwards");
+        checker.observe(&counted(&mut stage, 3)).expect_err("the third has agreed on nothing");
+        let mut raised = stage.run(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
+        raised.played[0].group = GroupId(3);
+        checker.observe(&raised).unwrap();
+        checker.observe(&counted(&mut stage, 3)).expect("now it has");
+    }
+}
