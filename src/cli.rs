@@ -65,6 +65,8 @@ pub(crate) enum Command {
         #[command(flatten)]
         redirects: RedirectArgs,
     },
+    /// Says how many nodes and gateways, and how much memory, disk and network an on-sale needs.
+    Capacity(crate::capacity::CapacityArgs),
     /// Prints venue plans, and checks them.
     #[command(subcommand)]
     Plan(PlanCommand),

@@ -8,7 +8,7 @@
 //!   [`ctl`]: commands for operators.
 //! - [`security`]: how processes authenticate to each other. [`certificates`]: reloads their certificates. [`certs`]:
 //!   makes certificates.
-//! - [`backup`]: a whole cluster in one file, and back.
+//! - [`backup`]: a whole cluster in one file, and back. [`capacity`]: what an on-sale needs.
 //! - [`verify`]: checks the data of a stopped node. [`open_files`]: how many connections the system allows.
 //! - [`print`]: standard output.
 
@@ -17,6 +17,7 @@
 mod print;
 
 mod backup;
+mod capacity;
 mod certificates;
 mod certs;
 mod cli;
@@ -99,6 +100,7 @@ async fn run(command: Command) -> anyhow::Result<ExitCode> {
             }
             Ok(if report.rush.is_clean() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
         }
+        Command::Capacity(args) => capacity::run(args),
         Command::Plan(command) => plan::run(command),
         Command::Draw(command) => draw::run(command),
         Command::Ctl(command) => ctl::run(command).await,

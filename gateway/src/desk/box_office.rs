@@ -248,9 +248,7 @@ fn marks_of(cursor: Option<&str>, groups: &[GroupId]) -> Result<Vec<OrderId>, Fa
     let Some(cursor) = cursor else { return Ok(groups.iter().map(|&group| OrderId::new(group, u64::MAX)).collect()) };
     let counters: Option<Vec<u64>> = cursor.split('-').map(|mark| u64::from_str_radix(mark, 16).ok()).collect();
     let fault = || Fault::Malformed("the cursor is not that of this list".to_owned()).of_field("cursor");
-    let mut counters = counters.filter(|counters| counters.len() <= groups.len()).ok_or_else(fault)?;
-    // Groups that were added since the first page have no older orders.
-    counters.resize(groups.len(), 0);
+    let counters = counters.filter(|counters| counters.len() == groups.len()).ok_or_else(fault)?;
     Ok(groups.iter().zip(counters).map(|(&group, counter)| OrderId::new(group, counter)).collect())
 }
 

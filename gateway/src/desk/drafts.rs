@@ -3,11 +3,11 @@
 //!
 //! A draft has the id that its showtime will have, unless that gets another group for itself. The directory stores the [`Outline`] as text, and does not read it.
 
+use super::crowd::Crowd;
 use super::done::{Conclude, Done};
 use super::events::check_details;
 use super::outline::{AccessibleHours, Gap, Outline};
 use super::overlap::Named;
-use super::own_group::Crowd;
 use super::selling::{Scheduling, prices_of};
 use super::settings::SaleChange;
 use super::state::Desk;

@@ -9,7 +9,7 @@
 //! | For | Modules |
 //! |---|---|
 //! | buyers, in the order in which they meet them | `catalogue`, `line`, `contacts`, `draw`, `standing`, `channels`, `accessible`, `holds`, `checkout`, `addresses`, `payments`, `redirects`, `sandbox`, `transfers`, `orders`, `pass_keys`, `short_links`, `papers` |
-//! | organisers who prepare a sale | `sign_in`, `venues`, `events`, `outline`, `drafts`, `overlap`, `selling`, `own_group` |
+//! | organisers who prepare a sale | `sign_in`, `venues`, `events`, `outline`, `drafts`, `overlap`, `crowd`, `selling`, `own_group` |
 //! | organisers while it sells | `steering`, `settings`, `amend`, `about`, `kept_back`, `areas`, `seat_words`, `box_office`, `refunds`, `sales`, `last_names`, `movements`, `demand`, `statements`, `ledger`, `mails` and `webhooks` with their `post` |
 //! | operators | `cluster`, `reach`, `dead_letters` |
 //! | nobody who waits | `notices`, calls to `providers`, `reconciler` with its `schedule`, `polling` and `paying_back`; `presence`, `beacons` |
@@ -26,6 +26,7 @@ mod channels;
 mod checkout;
 mod cluster;
 mod contacts;
+mod crowd;
 mod dead_letters;
 mod demand;
 mod done;
@@ -84,6 +85,7 @@ pub(crate) use beacons::bring_rounds;
 pub(crate) use box_office::{OrderSearch, order_named};
 pub(crate) use channels::{Channel, MadeCode};
 pub(crate) use contacts::Ways;
+pub(crate) use crowd::Crowd;
 pub(crate) use dead_letters::{DeadLetters, LaneName};
 pub(crate) use demand::{COMPARED_MAX, ShowDemand};
 pub(crate) use done::Done;
@@ -101,7 +103,7 @@ pub(crate) use operators::ClusterOverview;
 pub(crate) use orders::OrderHere;
 pub(crate) use outline::{Gap, Outline, good_sale};
 pub(crate) use overlap::Named;
-pub(crate) use own_group::{Crowd, Hindrance, OwnGroup, Way, is_unused};
+pub(crate) use own_group::{Hindrance, OwnGroup, Way, is_unused};
 pub(crate) use papers::Paper;
 pub(crate) use paying_back::Repayment;
 pub(crate) use payments::Paid;

@@ -1,6 +1,6 @@
 //! What a draft says so far, and what it still lacks.
 
-use super::own_group::Crowd;
+use super::crowd::Crowd;
 use super::settings::SaleChange;
 use crate::ground::fault::{Fault, out_of_bounds};
 use crate::ground::zones;

@@ -1,9 +1,9 @@
 //! Puts showtimes on sale.
 
 use super::accessible::opens_hours;
+use super::crowd::Crowd;
 use super::done::{Conclude, Done};
 use super::overlap::Named;
-use super::own_group::Crowd;
 use super::settings::SaleChange;
 use super::state::Desk;
 use crate::ground::fault::{Fault, no_such_event, out_of_bounds, unexpected};

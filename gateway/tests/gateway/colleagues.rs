@@ -121,6 +121,11 @@ async fn a_sale_that_replaces_another_leaves_its_buyers_their_seats() {
     hold(&world, &new, json!({"seats": ["Stalls-A-1"]})).await.1.expect_problem(409, "seats_unavailable");
     hold(&world, &new, json!({"seats": ["Stalls-A-2"]})).await.1.expect(StatusCode::CREATED);
 
+    world.pass(Duration::from_secs(10)).await;
+    let mut visitor = support::browser::Browser::new(&world);
+    let page = visitor.open(&format!("/showtimes/{old}")).await;
+    assert!(page.says("Go to the new sale") && page.says(&new), "{}", page.html);
+
     // The old sale stays ended, and a sold seat goes back on sale only after its refund.
     let open = world.post(&format!("/showtimes/{old}/queue/open")).token(&token).send().await;
     assert_eq!(open.expect_problem(409, "replaced")["showtimeId"], new);
@@ -194,7 +199,7 @@ async fn the_review_asks_which_show_takes_place() {
     assert_eq!(status["state"], "closed");
     world.pass(Duration::from_secs(10)).await;
     let page = ann.open(&format!("/showtimes/{old}")).await;
-    assert!(page.says("Go to the new sale") && page.says(&draft), "{}", page.html);
+    assert!(page.says(&format!("data-showtime=\"{draft}\"")), "nobody has anything in the old sale: {}", page.html);
 }
 
 /// The planned opening passes while the review is open.

@@ -30,7 +30,7 @@ async fn crowded(world: &World, token: &str, body: &Value) -> String {
 
 /// Puts a second show into the first group. A draft takes the turn of the other group, and is dropped.
 async fn crowded_beside(world: &World, token: &str, body: &Value) {
-    let draft = created(world, token, &with(&on(body, 25), json!({"draft": true}))).await;
+    let draft = created(world, token, &with(&on(body, 25), json!({"draft": true, "sale": {}}))).await;
     created(world, token, &on(body, 26)).await;
     world.call("DELETE", &format!("/showtimes/{draft}")).token(token).send().await.expect(StatusCode::NO_CONTENT);
 }

@@ -161,7 +161,10 @@ async fn a_gateway_says_which_nodes_it_does_not_reach_and_that_its_clock_is_off(
 #[tokio::test(start_paused = true)]
 async fn a_gateway_that_has_shown_a_line_lets_people_join_it_while_the_directory_is_silent() {
     let world = crate::colleagues::world();
-    let page = format!("/showtimes/{}", world.showtime(serde_json::json!({"method": "fifo"})).await);
+    let page = format!(
+        "/showtimes/{}",
+        world.showtime(serde_json::json!({"method": "fifo", "opensAt": "2026-11-20T09:00:00Z"})).await
+    );
     let other = world.another_gateway();
     let mut buyer = crate::support::browser::Browser::new(&other);
     buyer.open(&page).await;

@@ -193,7 +193,7 @@ pub struct Options {
     pub base_skew_ms: Vec<i64>,
     /// Shard groups, the directory not counted.
     pub groups: u32,
-    /// The zones that the founding nodes are in by turns. Spare machines bring one more. With 0, no node names a zone.
+    /// The zones that the founding nodes are in by turns. The first spare machine brings one more. With 0, no node names a zone.
     pub zones: u64,
     /// Whether more shows come and go, groups are kept for them, and every other node packs at once what has not changed.
     pub grows: bool,
@@ -335,8 +335,11 @@ impl Options {
 
     /// The zone of a node.
     pub(crate) fn zone(&self, node: u64) -> Option<String> {
-        let zones = if node <= self.nodes { self.zones } else { self.zones + 1 };
-        (self.zones > 0).then(|| format!("zone-{}", (node - 1) % zones + 1))
+        let zone = match node.checked_sub(self.nodes + 1) {
+            Some(spare) => (self.zones + spare) % (self.zones + 1),
+            None => (node - 1) % self.zones.max(1),
+        };
+        (self.zones > 0).then(|| format!("zone-{}", zone + 1))
     }
 
     /// Sets the number of relays, and makes room for their longest commands.

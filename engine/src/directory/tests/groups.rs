@@ -42,7 +42,7 @@ fn a_hot_showtime_gets_a_group_that_was_left_free_and_others_stay_out() {
         0s overlap event1 venue1 price=1 starts=600000s hot=yes   => g7/11 of event1 in venue1 as of 1, secret 1, provisioning v1
         0s show plan                                              => 8 of 8, kept: g7/11 until 600000s; g8/10 until 500000s
         0s show company g7/11                                     => 0 others, elsewhere Some(1), kept: g7/11 until 600000s
-        0s schedule event1 venue1 price=1 starts=95000s => x
+        0s schedule event1 venue1 price=1 starts=95000s           => g4/12 of event1 in venue1 as of 1, secret 1, provisioning v1
         0s show groups                                            => g1 has 2; g2 has 2; g3 has 2; g4 has 2; g5 has 1; g6 has 1; g7 has 1; g8 has 1
         500000s tick                                              => done
         500000s show plan                                         => 8 of 8, kept: g7/11 until 600000s

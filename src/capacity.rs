@@ -1,0 +1,174 @@
+//! `vestibule capacity`: what an on-sale needs, from the costs that `just bench-scale` has measured.
+
+use clap::Args;
+use serde::Serialize;
+use std::process::ExitCode;
+
+#[derive(Debug, Clone, Copy, Args)]
+pub(crate) struct CapacityArgs {
+    /// People who join a line, in all shows together.
+    #[arg(long, value_parser = clap::value_parser!(u64).range(1..=1_000_000_000))]
+    buyers: u64,
+    /// Seats on sale, in all shows together.
+    #[arg(long, value_parser = clap::value_parser!(u64).range(1..=100_000_000))]
+    seats: u64,
+    /// Shows that open at the same moment, each with an equal share of buyers and seats.
+    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..=512))]
+    shows: u64,
+    /// Minutes within which all of them join.
+    #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=43_200))]
+    minutes: u64,
+    /// Cores of each machine.
+    #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u64).range(1..=1_024))]
+    cores: u64,
+    /// Connections that each gateway takes: its `--connections`.
+    #[arg(long, default_value_t = 20_000, value_parser = clap::value_parser!(u64).range(100..=10_000_000))]
+    connections: u64,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+/// What a request takes: microseconds on all nodes together and on a gateway, and bytes on all its ways.
+#[derive(Debug, Clone, Copy)]
+struct Cost {
+    nodes: f64,
+    gateway: f64,
+    bytes: f64,
+}
+
+// `docs/performance.md`, "More nodes": of each figure the highest at any size.
+const HOLD: Cost = Cost { nodes: 60.0, gateway: 55.0, bytes: 1_900.0 };
+const JOIN: Cost = Cost { nodes: 60.0, gateway: 110.0, bytes: 1_900.0 };
+const STATUS: Cost = Cost { nodes: 0.0, gateway: 10.0, bytes: 1_000.0 };
+
+/// Machines are planned to be half busy and half full, since people do not come evenly.
+const RESERVE: f64 = 2.0;
+/// The most commands a second that one group takes.
+const GROUP_COMMANDS_MAX: f64 = 83_000.0;
+/// Whoever waits asks this often, in seconds: the larger the crowd, the less often.
+const ASKS_EVERY: (f64, f64) = (5.0, 60.0);
+const ASKS_A_SECOND: f64 = 10_000.0;
+/// An order has two seats, takes so many requests that cost as much as a hold, and all are placed within so many seconds.
+const ORDER_REQUESTS: f64 = 10.0;
+const SALE_SECS: f64 = 30.0 * 60.0;
+
+// Bytes of memory on a node: `docs/operations/run.md`, "Memory".
+const NODE_BYTES: f64 = 100e6;
+const SEAT_BYTES: f64 = 79.0 + 168.0 + (600.0 + 1_200.0) / 2.0;
+const PLACE_BYTES: f64 = 47.0;
+/// The reply and the event of a join. A group keeps those of a million at most, and events of four million.
+const REMEMBERED_BYTES: f64 = 300.0;
+const REMEMBERED_MAX: f64 = 4e6;
+/// The log of a node, with its spare files.
+const LOG_BYTES: f64 = 300e6;
+/// A checkpoint is smaller than the state, but sled keeps old pages for a while, and a second one may be received.
+const DISK_PER_MEMORY: f64 = 4.0;
+/// A gateway with full caches, and each of its connections.
+const GATEWAY_BYTES: f64 = 500e6;
+const CONNECTION_BYTES: f64 = 16e3;
+
+/// What an on-sale needs.
+#[derive(Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Needs {
+    nodes: u64,
+    node_memory_gigabytes: u64,
+    node_disk_gigabytes: u64,
+    gateways: u64,
+    gateway_memory_gigabytes: u64,
+    megabits_per_second: u64,
+    joins_per_second: u64,
+    statuses_per_second: u64,
+    /// How many who wait can have a live stream. The others ask from time to time.
+    streams: u64,
+    /// The fewest minutes in which the group of a show takes its crowd.
+    minutes_min: u64,
+}
+
+fn up(amount: f64) -> u64 {
+    amount.ceil() as u64
+}
+
+fn needs(args: CapacityArgs) -> Needs {
+    let (buyers, seats, shows) = (args.buyers as f64, args.seats as f64, args.shows as f64);
+    let joins = buyers / (args.minutes as f64 * 60.0);
+    let statuses = buyers / (buyers / shows / ASKS_A_SECOND).clamp(ASKS_EVERY.0, ASKS_EVERY.1);
+    let holds = (seats / 2.0).min(buyers) * ORDER_REQUESTS / SALE_SECS;
+    let a_second = |of: fn(Cost) -> f64| RESERVE * (joins * of(JOIN) + statuses * of(STATUS) + holds * of(HOLD));
+    let machines = |micros: f64| up(micros / 1e6 / args.cores as f64);
+
+    // A show is on three nodes, so further ones would not help it.
+    let nodes = machines(a_second(|cost| cost.nodes)).clamp(3, 3 * args.shows);
+    let show_bytes =
+        (seats * SEAT_BYTES + buyers * PLACE_BYTES) / shows + (buyers / shows).min(REMEMBERED_MAX) * REMEMBERED_BYTES;
+    let state_bytes = show_bytes * (3 * args.shows).div_ceil(nodes) as f64;
+    // One of them may be lost.
+    let working = machines(a_second(|cost| cost.gateway));
+    Needs {
+        nodes,
+        node_memory_gigabytes: up(RESERVE * (NODE_BYTES + state_bytes) / 1e9),
+        node_disk_gigabytes: up(RESERVE * (LOG_BYTES + DISK_PER_MEMORY * state_bytes) / 1e9),
+        gateways: working + 1,
+        gateway_memory_gigabytes: up(RESERVE * (GATEWAY_BYTES + args.connections as f64 * CONNECTION_BYTES) / 1e9),
+        megabits_per_second: up(a_second(|cost| cost.bytes) * 8.0 / 1e6),
+        joins_per_second: up(joins),
+        statuses_per_second: up(statuses),
+        streams: (working * args.connections * 4 / 5).min(args.buyers),
+        minutes_min: up(RESERVE * buyers / shows / GROUP_COMMANDS_MAX / 60.0),
+    }
+}
+
+/// Prints what is needed. Fails if no number of machines is enough.
+pub(crate) fn run(args: CapacityArgs) -> anyhow::Result<ExitCode> {
+    let (it, cores) = (needs(args), args.cores);
+    anyhow::ensure!(
+        args.minutes >= it.minutes_min,
+        "one group sells a show, and it cannot take so many in {} min. Let people join for {} minutes or more before a draw, \
+         or sell more shows",
+        args.minutes,
+        it.minutes_min
+    );
+    if args.json {
+        println!("{}", serde_json::to_string(&it)?);
+        return Ok(ExitCode::SUCCESS);
+    }
+    println!(
+        "nodes     {}, each with {cores} cores, {} GB of memory and {} GB of disk",
+        it.nodes, it.node_memory_gigabytes, it.node_disk_gigabytes
+    );
+    println!(
+        "gateways  {}, each with {cores} cores and {} GB of memory; one of them may fail",
+        it.gateways, it.gateway_memory_gigabytes
+    );
+    println!("network   {} Mbit/s, between buyers, gateways and nodes together", it.megabits_per_second);
+    println!();
+    println!("That is twice what {} joins and {} statuses a second take.", it.joins_per_second, it.statuses_per_second);
+    if it.streams < args.buyers {
+        println!(
+            "{} of those who wait can have a live stream. The others ask, through a proxy that holds their connections.",
+            it.streams
+        );
+    }
+    println!("Not counted: the proxy and TLS, relays, files of pages, and the shows that the cluster has already.");
+    Ok(ExitCode::SUCCESS)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn sale(buyers: u64, shows: u64, cores: u64) -> Needs {
+        needs(CapacityArgs { buyers, seats: 100_000, shows, minutes: 10, cores, connections: 20_000, json: false })
+    }
+
+    #[test]
+    fn more_buyers_need_more_but_one_show_never_more_than_three_nodes() {
+        let (few, many) = (sale(1, 1, 8), sale(10_000_000, 1, 1));
+        assert_eq!((few.nodes, few.gateways, few.node_memory_gigabytes, few.streams), (3, 2, 1, 1));
+        assert!(many.nodes == 3 && many.gateways > 2 && many.node_memory_gigabytes > 1, "{many:?}");
+        let tour = sale(100_000_000, 20, 2);
+        assert!((4..=60).contains(&tour.nodes) && tour.minutes_min <= 10, "{tour:?}");
+        assert!(sale(100_000_000, 1, 2).minutes_min > 10);
+    }
+}
