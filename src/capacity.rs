@@ -21,6 +21,9 @@ pub(crate) struct CapacityArgs {
     /// Cores of each machine.
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u64).range(1..=1_024))]
     cores: u64,
+    /// Mbit/s that the network of each machine carries.
+    #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u64).range(10..=1_000_000))]
+    megabits: u64,
     /// Connections that each gateway takes: its `--connections`.
     #[arg(long, default_value_t = 20_000, value_parser = clap::value_parser!(u64).range(100..=10_000_000))]
     connections: u64,
@@ -104,14 +107,15 @@ fn needs(args: CapacityArgs) -> Needs {
         (seats * SEAT_BYTES + buyers * PLACE_BYTES) / shows + (buyers / shows).min(REMEMBERED_MAX) * REMEMBERED_BYTES;
     let state_bytes = show_bytes * (3 * args.shows).div_ceil(nodes) as f64;
     // One of them may be lost.
-    let working = machines(a_second(|cost| cost.gateway));
+    let megabits = up(a_second(|cost| cost.bytes) * 8.0 / 1e6);
+    let working = machines(a_second(|cost| cost.gateway)).max(megabits.div_ceil(args.megabits));
     Needs {
         nodes,
         node_memory_gigabytes: up(RESERVE * (NODE_BYTES + state_bytes) / 1e9),
         node_disk_gigabytes: up(RESERVE * (LOG_BYTES + DISK_PER_MEMORY * state_bytes) / 1e9),
         gateways: working + 1,
         gateway_memory_gigabytes: up(RESERVE * (GATEWAY_BYTES + args.connections as f64 * CONNECTION_BYTES) / 1e9),
-        megabits_per_second: up(a_second(|cost| cost.bytes) * 8.0 / 1e6),
+        megabits_per_second: megabits,
         joins_per_second: up(joins),
         statuses_per_second: up(statuses),
         streams: (working * args.connections * 4 / 5).min(args.buyers),
@@ -159,7 +163,16 @@ mod tests {
     use super::*;
 
     fn sale(buyers: u64, shows: u64, cores: u64) -> Needs {
-        needs(CapacityArgs { buyers, seats: 100_000, shows, minutes: 10, cores, connections: 20_000, json: false })
+        needs(CapacityArgs {
+            buyers,
+            seats: 100_000,
+            shows,
+            minutes: 10,
+            cores,
+            megabits: 1_000,
+            connections: 20_000,
+            json: false,
+        })
     }
 
     #[test]

@@ -297,6 +297,7 @@ impl World {
         self.note_events(&look);
         observed?;
         self.groups = checkers::formed::planned(&look).fold(self.groups, u32::max);
+        self.shop.groups_planned.store(self.groups, std::sync::atomic::Ordering::SeqCst);
         self.timely.observe(&look, &self.weather.health, &self.checkers.due())?;
         self.director.observe(&look);
         let anew = look.played.iter().flat_map(|played| &played.commands).filter(|told| told.is_anew).count() as u64;

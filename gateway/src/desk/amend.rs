@@ -80,7 +80,9 @@ impl Desk {
         for old in self.earlier_sales(id).await? {
             cancel(&old, &key.step(&old.id().to_string())).await?;
         }
-        cancel(&showtime, key).await
+        let done = cancel(&showtime, key).await?;
+        self.keep_group_anew(id, None).await;
+        Ok(done)
     }
 
     /// How far the buyers of a showtime, and of the sales that it has replaced, have got their money back.

@@ -253,27 +253,37 @@ impl Desk {
     /// The orders of the caller's house that owe money now.
     pub(crate) async fn see_owing(&self, caller: Caller) -> Result<Vec<Owing>, Fault> {
         let (house, mut all) = (caller.organiser()?.organisation()?, Vec::new());
-        for group in (1..=self.mirror.group_count().await?).map(GroupId) {
-            let mut filter = MoneyFilter { owed_by: Some(house), ..MoneyFilter::default() };
-            loop {
-                let page = self.cluster.money_due(group, filter, Consistency::Linearizable).await?;
-                for view in page.orders {
-                    // A node of an older version gives the orders of all houses.
-                    let (Some(due), true) = (view.refund, self.house_of(&view).await? == house) else { continue };
-                    let Some(repayment) = self.repayment_of(house, &view) else { continue };
-                    let is_own = due.amount.currency == view.order.total.currency;
-                    let is_part =
-                        is_own && view.dealings.awaits_transfer && view.order.state == OrderState::PendingPayment;
-                    let amount = if is_own { view.order.refund_due } else { due.amount };
-                    all.push(Owing { order: view.order.order, email: view.order.email, amount, repayment, is_part });
-                }
-                if all.len() > LINES_MAX {
-                    return Err(Fault::TooManyOrders);
-                }
-                filter.after = page.next;
-                if page.next.is_none() {
-                    break;
-                }
+        let groups = stream::iter(1..=self.mirror.group_count().await?);
+        let mut groups = groups.map(|group| self.owing_in(GroupId(group), house)).buffered(AT_ONCE);
+        while let Some(more) = groups.next().await {
+            all.extend(more?);
+            if all.len() > LINES_MAX {
+                return Err(Fault::TooManyOrders);
+            }
+        }
+        Ok(all)
+    }
+
+    async fn owing_in(&self, group: GroupId, house: OrganisationId) -> Result<Vec<Owing>, Fault> {
+        let mut all = Vec::new();
+        let mut filter = MoneyFilter { owed_by: Some(house), ..MoneyFilter::default() };
+        loop {
+            let page = self.cluster.money_due(group, filter, Consistency::Linearizable).await?;
+            for view in page.orders {
+                // A node of an older version gives the orders of all houses.
+                let (Some(due), true) = (view.refund, self.house_of(&view).await? == house) else { continue };
+                let Some(repayment) = self.repayment_of(house, &view) else { continue };
+                let is_own = due.amount.currency == view.order.total.currency;
+                let is_part = is_own && view.dealings.awaits_transfer && view.order.state == OrderState::PendingPayment;
+                let amount = if is_own { view.order.refund_due } else { due.amount };
+                all.push(Owing { order: view.order.order, email: view.order.email, amount, repayment, is_part });
+            }
+            if all.len() > LINES_MAX {
+                return Err(Fault::TooManyOrders);
+            }
+            filter.after = page.next;
+            if page.next.is_none() {
+                break;
             }
         }
         Ok(all)

@@ -12,10 +12,11 @@ use crate::ground::fault::{Fault, no_such_showtime};
 use crate::ground::idempotency::{IdempotencyKey, step};
 use crate::mirror::Showtime;
 use crate::tokens::Caller;
+use vestibule_api::Code;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    CloseUnused, DirectoryCommand, KeepGroup, OfferTransfer, Outcome, Planned, QueueState, Refusal, RequestId,
-    ScheduleShowtime, ShardCommand, ShowtimeId, ShowtimeView, Timestamp,
+    CloseUnused, KeepGroup, OfferTransfer, Planned, QueueState, Refusal, RequestId, ScheduleShowtime, ShardCommand,
+    ShowtimeId, ShowtimeView, Timestamp,
 };
 
 /// The group of a showtime.
@@ -84,6 +85,7 @@ impl Desk {
                 self.hindrance(&showtime).await?.map_or(Ok(Way::Moves), Err)
             }
             None if until.is_none() => Err(Hindrance::NoneLeft),
+            _ if showtime.particulars().cancellation.is_some() => Err(Hindrance::NotSelling),
             _ => Ok(Way::Stays),
         };
         Ok(OwnGroup { showtime: id, until, others: company.others, way })
@@ -133,27 +135,6 @@ impl Desk {
         }
     }
 
-    async fn keep_group(
-        &self,
-        showtime: ShowtimeId,
-        until: Option<Timestamp>,
-    ) -> Result<Result<Outcome, Refusal>, Fault> {
-        let command = DirectoryCommand::KeepGroup(KeepGroup { showtime, until });
-        Ok(self.cluster.directory(RequestId(self.ids.draw()), command).await?.result)
-    }
-
-    /// Keeps the group of a showtime, if it has one for itself, until a week after its new opening.
-    pub(super) async fn follow_opening(&self, showtime: &Showtime, opens_at: Option<Timestamp>) -> Result<(), Fault> {
-        let kept = self.cluster.company(showtime.id()).await?.and_then(|company| company.kept);
-        if kept.is_some_and(|kept| kept.showtime == showtime.id()) {
-            let until = KeepGroup::usual_end(self.clock.now(), opens_at, showtime.starts_at());
-            self.keep_group(showtime.id(), Some(until))
-                .await?
-                .map_err(|refusal| Fault::refused(refusal, None, false))?;
-        }
-        Ok(())
-    }
-
     async fn move_showtime_away(
         &self,
         caller: Caller,
@@ -168,14 +149,23 @@ impl Desk {
         old.changed(closed.position.index);
         let view = old.status_now().await?.view;
         match closed.result {
-            // If this is a repetition, the sale may have been opened again by hand.
+            // If this is a repetition, the sale may have been opened again since.
             Ok(_) if is_unused(&view) && view.state == QueueState::Closed => {}
-            Ok(_) | Err(Refusal::InUse) => return Err(Hindrance::Live.into()),
+            Ok(_) => {
+                return Err(Fault::CannotMove("the attempt with this key has failed: make another with a new one"));
+            }
+            Err(Refusal::InUse) => return Err(Hindrance::Live.into()),
             Err(_) => return Err(Hindrance::NotSelling.into()),
         }
         old.read_particulars(Consistency::Linearizable).await?;
-        if self.cluster.succession(id).await?.1.is_none() {
-            self.schedule_successor(caller, old, &view, request, was_open).await?;
+        if self.cluster.succession(id).await?.1.is_none()
+            && let Err(fault) = self.schedule_successor(caller, old, &view, request, was_open).await
+        {
+            // After any other accident the new one may yet come, and a repetition goes on from here.
+            if !fault.is_accident() || fault.code() == Code::ShortOfMemory {
+                self.take_closing_back(caller, id, key, was_open).await?;
+            }
+            return Err(fault);
         }
         let new = self.cluster.succession(id).await?.1.ok_or_else(no_such_showtime)?;
         self.finish_published(organiser, new).await?;
@@ -191,6 +181,22 @@ impl Desk {
             self.steer(caller, new, &key.step("message"), Steering::Message(view.message.clone())).await?;
         }
         self.see_own_group(caller, new).await
+    }
+
+    /// Lets a sale go on as before, because it cannot move after all.
+    async fn take_closing_back(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        key: &IdempotencyKey,
+        was_open: bool,
+    ) -> Result<(), Fault> {
+        let opened = self.steer(caller, id, &key.step("reopen"), Steering::Open).await?.value.view;
+        // One that is opened by hand has to wait for that again.
+        if !was_open && opened.state == QueueState::Open && opened.sale.opens_at.is_none() {
+            self.steer(caller, id, &key.step("wait"), Steering::Wait).await?;
+        }
+        Ok(())
     }
 
     async fn schedule_successor(

@@ -2,7 +2,7 @@
 
 use super::state::Desk;
 use crate::ground::fault::Fault;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Weak;
 use std::time::Duration;
 use vestibule_cluster::ids::NodeId;
@@ -88,6 +88,13 @@ fn ahead(now: Timestamp, nodes: &[NodeReach]) -> Option<i64> {
     middle.into_iter().filter_map(|at| ahead.get(at).copied()).min_by_key(|ahead| ahead.unsigned_abs())
 }
 
+/// Whether two nodes have told the time, or all that there are. A single one of several may have a wild clock, and other
+/// gateways would refuse the tokens that are made by it.
+fn is_confirmed(nodes: &[NodeReach]) -> bool {
+    let told: BTreeSet<NodeId> = nodes.iter().filter(|node| node.clock.is_some()).map(|node| node.node).collect();
+    told.len() > 1 || nodes.iter().all(|node| told.contains(&node.node))
+}
+
 /// Compares the clock with those of the nodes for as long as the gateway exists. Logs when it is off, and when it is
 /// right again.
 pub(crate) async fn watch_clock(desk: Weak<Desk>) {
@@ -95,7 +102,7 @@ pub(crate) async fn watch_clock(desk: Weak<Desk>) {
     loop {
         tokio::time::sleep(INTERVAL).await;
         let Some(desk) = desk.upgrade() else { return };
-        let Some(ahead_ms) = desk.clock_ahead() else { continue };
+        let Some(ahead_ms) = desk.clock_ahead().filter(|_| is_confirmed(&desk.cluster.nodes())) else { continue };
         let is_off = ahead_ms.unsigned_abs() > OFF_MS;
         desk.common_clock.correct(if is_off { ahead_ms } else { 0 });
         if is_off && !was_off {
@@ -104,5 +111,23 @@ pub(crate) async fn watch_clock(desk: Weak<Desk>) {
             tracing::warn!(ahead_ms, "the clock of this gateway is right again");
         }
         was_off = is_off;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_time_of_one_node_counts_only_if_there_is_no_other() {
+        let node = |id, has_told: bool| {
+            let mut node = NodeReach::new(id, "");
+            node.clock = has_told.then_some(Timestamp(7));
+            node
+        };
+        assert!(is_confirmed(&[node(1, true), node(1, false)]), "one node under two addresses");
+        assert!(is_confirmed(&[node(1, true), node(2, true), node(0, false)]));
+        assert!(!is_confirmed(&[node(1, true), node(0, false)]));
+        assert!(!is_confirmed(&[node(1, true), node(1, true), node(2, false)]));
     }
 }

@@ -8,17 +8,13 @@ use crate::ground::typed::check_lines;
 use crate::mirror::{EventsFound, Showtime, Status};
 use crate::tokens::{Caller, Organiser};
 use std::sync::Arc;
-use std::time::Duration;
 use vestibule_api::time::time_text;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    AwaitOpening, CloseQueue, DirectoryAnswer, DirectoryQuery, EventFilter, EventId, Method, OpenQueue, OrganisationId,
-    Outcome, PauseQueue, QueueState, RecordBeacon, Report, ResumeQueue, Sale, SalePatch, SetQueueMessage, ShardAnswer,
-    ShardCommand, ShardQuery, ShowtimeId, Timestamp, UpdateSale,
+    AwaitOpening, CloseQueue, DirectoryAnswer, DirectoryQuery, EventFilter, EventId, KeepGroup, Method, OpenQueue,
+    OrganisationId, Outcome, PauseQueue, QueueState, RecordBeacon, Report, ResumeQueue, Sale, SalePatch,
+    SetQueueMessage, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, Timestamp, UpdateSale,
 };
-
-/// How long a change of the opening waits for the directory.
-const FOLLOW_PATIENCE: Duration = Duration::from_secs(1);
 
 /// What an organiser tells a line to do.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -144,8 +140,11 @@ impl Desk {
         match applied.outcome()? {
             Outcome::SaleUpdated { sale } => {
                 if let Some(opens_at) = opens_at {
-                    // The sale is changed, and must be while the directory gives no answer, too.
-                    let _ = tokio::time::timeout(FOLLOW_PATIENCE, self.follow_opening(&showtime, opens_at)).await;
+                    self.keep_group_anew(
+                        id,
+                        Some(KeepGroup::usual_end(self.clock.now(), opens_at, showtime.starts_at())),
+                    )
+                    .await;
                 }
                 Ok(Done { value: sale, replayed, index })
             }

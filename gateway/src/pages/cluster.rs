@@ -30,7 +30,7 @@ const FILLS: u64 = 90;
 /// A follower that lacks fewer entries than this is up to date: some are always on their way.
 const BEHIND: u64 = 10;
 /// How many moves are listed.
-const MOVES_MAX: usize = 10;
+const MOVES_MAX: usize = 5;
 
 /// `GET /cluster`
 pub(crate) async fn show_cluster(visit: Visit, query: Query) -> Result<Response, Problem> {

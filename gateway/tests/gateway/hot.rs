@@ -2,7 +2,7 @@
 
 use crate::colleagues::{created, hold, planned, with, world};
 use crate::support::browser::{Browser, signed_in};
-use crate::support::{Answer, World, eur};
+use crate::support::{Answer, Fault, World, eur};
 use http::StatusCode;
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -144,4 +144,38 @@ async fn an_organiser_prepares_a_sale_for_a_rush_on_its_page() {
     assert!(
         page.says("This sale is prepared for a rush.") && page.says("We no longer expect a rush") && !page.says(&old)
     );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_sale_whose_move_is_refused_goes_on_as_before() {
+    for (sale, state) in [
+        (json!({"opensAt": "2026-11-20T09:00:00Z"}), "open"),
+        (json!({"opensAt": "2026-12-10T09:00:00Z"}), "scheduled"),
+        (json!({"opensAt": null}), "scheduled"),
+    ] {
+        let world = world();
+        let token = world.organizer().await;
+        let id = crowded(&world, &token, &with(&planned(&world, &token).await, json!({"sale": sale}))).await;
+        let before = read(&world, &token, &format!("/showtimes/{id}")).await;
+        // The first command closes the sale, and the second would make the new one.
+        *world.cluster.fault.lock() = Some((1, Fault::ShortOfMemory));
+        choose(&world, &token, &id, true, "move").await.expect_problem(503, "short_of_memory");
+        let after = read(&world, &token, &format!("/showtimes/{id}")).await;
+        assert_eq!((&after, &after["state"]), (&before, &json!(state)));
+        choose(&world, &token, &id, true, "move").await.expect_problem(409, "cannot_move");
+        assert_eq!(choose(&world, &token, &id, true, "another").await.expect(StatusCode::OK)["group"], 2);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_show_that_is_called_off_gives_its_group_back() {
+    let world = world();
+    let token = world.organizer().await;
+    let hot = created(&world, &token, &with(&planned(&world, &token).await, json!({"ownGroup": true}))).await;
+    assert_eq!(read(&world, &token, &format!("/showtimes/{hot}/group")).await["own"], true);
+    let cancel =
+        world.post(&format!("/showtimes/{hot}/cancel")).token(&token).key("off").json(json!({"reason": "rain"}));
+    assert!(cancel.send().await.status.is_success());
+    assert_eq!(read(&world, &token, &format!("/showtimes/{hot}/group")).await["own"], false);
+    choose(&world, &token, &hot, true, "again").await.expect_problem(409, "cannot_move");
 }

@@ -4,6 +4,7 @@ use super::{Client, Shop, Stage};
 use crate::dice::Dice;
 use crate::options::Options;
 use crate::post::{RECEIVERS, SINK};
+use std::sync::atomic::Ordering;
 use tokio::time::sleep;
 use vestibule_engine::{
     AskErrand, Contact, DirectoryCommand, Errand, GroupId, JoinQueue, Lanes, LanguageCode, MendLanes, NoteMailBounce,
@@ -18,7 +19,7 @@ pub async fn correspond(client: Client, options: Options, shop: Shop, mut dice: 
     let house = shop.await_house().await;
     loop {
         sleep(dice.millis(500..=2_000)).await;
-        for group in (1..=options.groups).map(GroupId) {
+        for group in (1..=options.groups.max(shop.groups_planned.load(Ordering::SeqCst))).map(GroupId) {
             retry(&client, group).await;
         }
         if shop.stage() < Stage::Closing && !shop.is_organiser_idle {

@@ -2,7 +2,7 @@
 
 use crate::history::{History, Sent};
 use crate::web_state::Web;
-use std::sync::atomic::{AtomicBool, AtomicU8, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU8, AtomicU32, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use vestibule_engine::{EventId, HoldId, OrganisationId, SeatMap, ShowtimeId, VenueId};
@@ -31,6 +31,8 @@ pub struct Shop {
     stage: Arc<AtomicU8>,
     /// Whether enough was sold for the run to prove anything.
     has_sold: Arc<AtomicBool>,
+    /// The shard groups that were asked for while the cluster runs, in all.
+    pub(crate) groups_planned: Arc<AtomicU32>,
     /// Whether organisers leave the sale alone once it is open.
     pub(crate) is_organiser_idle: bool,
     /// The hold of some buyer.
@@ -43,8 +45,8 @@ impl Shop {
     /// The state of a run that has not opened yet.
     pub fn new(history: History) -> Self {
         let web = Web::new(history.trace());
-        let (house, stage, has_sold, some_hold, sent) = Default::default();
-        Self { history, web, house, stage, has_sold, is_organiser_idle: false, some_hold, sent }
+        let (house, stage, has_sold, groups_planned, some_hold, sent) = Default::default();
+        Self { history, web, house, stage, has_sold, groups_planned, is_organiser_idle: false, some_hold, sent }
     }
 
     /// How far the run has come.

@@ -30,7 +30,7 @@ fn silence(view: &mut View, node: NodeId) {
 
 #[test]
 fn planned_groups_get_showtimes_in_order_once_they_are_formed_and_follow_the_rules() {
-    let mut grown = view(&THREE, [1, 2, 3, 1, 2].map(|leader| costing(leader, 0)).into());
+    let mut grown = view(&THREE, [1, 2, 1, 2, 1].map(|leader| costing(leader, 0)).into());
     grown.group_count = 1;
     for id in [0, 1, 2, 4] {
         change(&mut grown, id, |group| group.led.iter_mut().for_each(|led| led.level = 3));
