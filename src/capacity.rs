@@ -41,13 +41,13 @@ struct Cost {
 }
 
 // `docs/performance.md`, "More nodes": of each figure the highest at any size.
-const HOLD: Cost = Cost { nodes: 60.0, gateway: 55.0, bytes: 1_900.0 };
-const JOIN: Cost = Cost { nodes: 60.0, gateway: 110.0, bytes: 1_900.0 };
-const STATUS: Cost = Cost { nodes: 0.0, gateway: 10.0, bytes: 1_000.0 };
+const HOLD: Cost = Cost { nodes: 50.0, gateway: 70.0, bytes: 1_500.0 };
+const JOIN: Cost = Cost { nodes: 58.0, gateway: 110.0, bytes: 1_390.0 };
+const STATUS: Cost = Cost { nodes: 0.4, gateway: 22.0, bytes: 1_210.0 };
 
 /// Machines are planned to be half busy and half full, since people do not come evenly.
 const RESERVE: f64 = 2.0;
-/// The most commands a second that one group takes.
+/// The most commands a second that one group takes, such as holds of one seat.
 const GROUP_COMMANDS_MAX: f64 = 83_000.0;
 /// Whoever waits asks this often, in seconds: the larger the crowd, the less often.
 const ASKS_EVERY: (f64, f64) = (5.0, 60.0);

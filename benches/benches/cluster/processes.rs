@@ -184,6 +184,9 @@ impl Nodes {
     }
 
     async fn wait(&self, client: &GrpcCluster, lag_max: u64) {
+        // With more nodes than voters, their shares differ by a few.
+        let share = self.groups as usize * NODES / self.processes.len();
+        let share_min = if self.processes.len() > NODES { share.saturating_sub(NODES) } else { share };
         let deadline = Instant::now() + PATIENCE;
         loop {
             let mut settled = true;
@@ -200,8 +203,7 @@ impl Nodes {
                             && group.last_log_index <= group.applied_index + lag_max
                             && lags.max().unwrap_or(0) <= lag_max
                     };
-                    status.groups.len() > self.groups as usize * NODES / self.processes.len()
-                        && status.groups.iter().all(is_settled)
+                    status.groups.len() > share_min && status.groups.iter().all(is_settled)
                 });
             }
             if settled {
