@@ -99,7 +99,9 @@ async fn a_sale_that_nobody_has_come_to_moves_with_all_its_settings() {
     world.cluster.silent_groups.lock().insert(GroupId(2));
     assert!(choose(&world, &token, &old, true, "move").await.status.is_server_error());
     world.cluster.silent_groups.lock().clear();
-    world.pass(Duration::from_secs(30)).await;
+    // The gateway refuses at once until it has heard of the group again.
+    choose(&world, &token, &old, true, "move").await;
+    world.pass(Duration::from_secs(5)).await;
     let moved = choose(&world, &token, &old, true, "move").await.expect(StatusCode::OK);
     assert_eq!([&moved["group"], &moved["own"], &moved["others"]], [&json!(2), &json!(true), &json!(0)]);
     assert_eq!(choose(&world, &token, &old, true, "move").await.expect(StatusCode::OK), moved);

@@ -165,8 +165,10 @@ async fn a_gateway_that_has_shown_a_line_lets_people_join_it_while_the_directory
         "/showtimes/{}",
         world.showtime(serde_json::json!({"method": "fifo", "opensAt": "2026-11-20T09:00:00Z"})).await
     );
-    let other = world.another_gateway();
+    let other = world.another_gateway().found_at(crate::support::browser::ORIGIN);
     let mut buyer = crate::support::browser::Browser::new(&other);
+    // It has the token keys, as every gateway that serves.
+    other.guest().await;
     buyer.open(&page).await;
     world.cluster.silent_groups.lock().insert(vestibule_engine::GroupId::DIRECTORY);
     world.pass(std::time::Duration::from_secs(20)).await;
