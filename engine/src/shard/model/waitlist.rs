@@ -105,6 +105,12 @@ impl Model {
         self.entries.iter().any(|entry| entry.showtime == id && entry.hold.is_none())
     }
 
+    /// The oldest hold that is an offer, and whose it is.
+    #[cfg(test)]
+    pub(crate) fn first_offer(&self) -> Option<(HoldId, UserId)> {
+        self.entries.iter().find_map(|entry| Some((entry.hold?, entry.user)))
+    }
+
     /// Ends the first waiting entries, because the sale is closed.
     pub(super) fn end_waiting(&mut self, id: ShowtimeId) {
         for _ in 0..self.bounds.ended_per_step {

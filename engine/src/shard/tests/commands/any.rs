@@ -175,6 +175,10 @@ impl Subject {
             hold.0 = dice.pick(&holds);
             hold.1 = if dice.one_in(12) { user } else { model.holds[&hold.0].user };
         }
+        // Offers are few and short-lived, so a change would hardly ever meet one by chance.
+        if let Some(offer) = model.first_offer().filter(|_| command == "ChangeHold") {
+            hold = offer;
+        }
         let made = model.orders.len() as u64;
         let mut order = (OrderId::new(GROUP, (made + 2).saturating_sub(dice.below(6))), user);
         let (mut total, mut due, mut order_seats) = (eur(5_000), 1_000, vec![SeatId(dice.below(seats) as u32)]);
