@@ -41,6 +41,15 @@ impl Tmpfs {
         assert!(is_gone, "{removed:?}");
     }
 
+    /// The same, but at least 4 MiB: the node may have used the room of its ballast before it was filled up.
+    fn make_room_to_start(&self) {
+        let given_back = std::fs::metadata(self.0.join("more")).map_or(0, |more| more.len());
+        self.make_some_room();
+        let filler = std::fs::File::options().write(true).open(self.0.join("filler")).expect("the filler is there");
+        let len = filler.metadata().expect("it has a length").len();
+        filler.set_len(len - (4_u64 << 20).saturating_sub(given_back)).expect("it can be cut");
+    }
+
     fn make_room(&self) {
         std::fs::remove_file(self.0.join("filler")).expect("the filler can be removed");
     }
@@ -150,7 +159,7 @@ fn long_a_node_that_is_restarted_on_a_full_disk_takes_part_and_loses_no_checkpoi
             // Its checkpoints cannot be opened without a byte to spare. They are left as they are, until there is some
             // room.
             eprintln!("{what}: it ended for want of room");
-            disk.make_some_room();
+            disk.make_room_to_start();
             cluster.start_node(1);
         }
         clean_report(cluster.start_rush(&showtime, "40", &["--seed", seed]).finish());
