@@ -1,7 +1,7 @@
 //! The codes of problems: one table of each code's name, status and meaning.
 
 use std::fmt;
-use vestibule_engine::Refusal;
+use vestibule_engine::{Denial, Refusal};
 
 macro_rules! codes {
     ($($status:literal $code:ident $name:literal $meaning:literal;)+) => {
@@ -40,10 +40,16 @@ codes! {
     400 IdempotencyKeyRequired "idempotency_key_required" "This call needs an `Idempotency-Key`.";
     400 InvalidIdempotencyKey "invalid_idempotency_key"
         "The `Idempotency-Key` is not 1 to 255 printable ASCII characters, or is there twice.";
-    400 UnauthorizedClient "unauthorized_client" "No program is registered that could have people sign in.";
+    400 UnauthorizedClient "unauthorized_client" "No such program may have people sign in, or be sent back to this address.";
+    400 InvalidGrant "invalid_grant" "The code or refresh token is wrong, used, or over.";
+    400 InvalidScope "invalid_scope" "The key does not have this scope.";
+    400 UnsupportedGrantType "unsupported_grant_type" "There is no such `grant_type`.";
     400 InvalidNotice "invalid_notice" "It is not signed by the provider of this account, is too old, or cannot be read.";
     400 Refused "refused" "It is refused for a reason that has no code. The status tells more.";
-    401 InvalidClient "invalid_client" "No program is registered that could have people sign in.";
+    401 InvalidClient "invalid_client" "There is no such API key, or it has ended.";
+    401 WrongCredentials "wrong_credentials" "The address, the password or the code is wrong.";
+    401 SecondFactorRequired "second_factor_required" "This needs the `code` of an authenticator, or a passkey.";
+    401 SessionOver "session_over" "The session has ended. Sign in again.";
     401 TokenRequired "token_required" "This call needs a token.";
     401 TokenExpired "token_expired" "The token has expired.";
     401 InvalidToken "invalid_token" "The token is not one of this cluster.";
@@ -51,6 +57,11 @@ codes! {
     403 WrongToken "wrong_token" "The token only opens a ticket, or another showtime.";
     403 WrongRole "wrong_role" "The token is not for this: somebody else's role is needed.";
     403 WrongOrganisation "wrong_organisation" "It belongs to another house.";
+    403 SignInAgain "sign_in_again" "This needs a sign-in of the last ten minutes, with a second factor if there is one.";
+    403 NotEligible "not_eligible" "This sale is not open to everybody. Its `entry` says what it asks for.";
+    403 NoSuchInvitationCode "no_such_invitation_code" "The sale has no such invitation code.";
+    403 OtherAddress "other_address" "It is for another address than the account has confirmed.";
+    403 OrganisationClosed "organisation_closed" "The organisation is closed.";
     403 ForeignOrigin "foreign_origin" "A cookie came along, but not from a page of this site.";
     403 GuestsNotAllowed "guests_not_allowed" "This gateway takes no guests.";
     403 CodeRequired "code_required" "These seats are for those who have a code of the channel.";
@@ -66,6 +77,7 @@ codes! {
     404 NoSuchEvent "no_such_event" "There is no such event.";
     404 NoSuchEntry "no_such_entry" "There is no such entry of a waitlist.";
     404 NoSuchUser "no_such_user" "There is no such user.";
+    404 NoSuchKey "no_such_key" "There is no such API key.";
     404 NoSuchNode "no_such_node" "There is no such node.";
     404 NoSuchGroup "no_such_group" "There is no such group.";
     404 NoSuchSink "no_such_sink" "There is no such sink.";
@@ -80,6 +92,11 @@ codes! {
     405 MethodNotAllowed "method_not_allowed" "This path does not support this method.";
     408 BodyTooSlow "body_too_slow" "The body did not arrive in time. Nothing was done.";
     409 AlreadyExists "already_exists" "It exists already, with another content.";
+    409 AlreadyUsed "already_used" "Somebody else has entered this sale with this code, address or sign-in.";
+    409 HasPlace "has_place" "This person has a place in this line already.";
+    409 AddressTaken "address_taken" "Another account has this address or sign-in.";
+    409 LastAdmin "last_admin" "The last admin of an organisation cannot leave.";
+    409 LastWay "last_way" "Nobody could sign in to the account any more.";
     409 InUse "in_use" "It is still in use.";
     409 SaleRejects "sale_rejects" "The method of this sale is `reject`: nobody gets in.";
     409 NoWaitlist "no_waitlist" "This sale has no waitlist.";
@@ -118,6 +135,7 @@ codes! {
     413 CommandTooLarge "command_too_large" "It is longer than what the cluster can store at once.";
     415 NotAFile "not_a_file" "The file itself has to be the body, and not a part of a form.";
     415 NotAForm "not_a_form" "Of a form: it is not encoded as browsers do it.";
+    422 WeakPassword "weak_password" "The password is too short, or too easy to guess. `reason` says which.";
     422 NoPicture "no_picture" "The file is no picture that can be used. `detail` says why.";
     422 IdempotencyKeyReused "idempotency_key_reused" "The key was used before with another body.";
     422 OutOfBounds "out_of_bounds" "A member is not allowed as it is. `field` names it.";
@@ -145,6 +163,7 @@ codes! {
     422 NothingChosen "nothing_chosen" "Of a form: no seat or order was chosen.";
     426 UpgradeRequired "upgrade_required" "This is a WebSocket.";
     429 TooManyRequests "too_many_requests" "Your address has sent too many. Nothing was done.";
+    429 TooManyTries "too_many_tries" "Too many passwords, codes or mails were tried for this address.";
     431 HeadTooLarge "head_too_large" "The address and headers are too long.";
     500 Internal "internal" "Something went wrong on our side.";
     503 NoGroups "no_groups" "The cluster has no group that could sell it.";
@@ -237,6 +256,20 @@ impl Code {
             Refusal::DrawAnnounced { .. } => Self::DrawAnnounced,
             Refusal::VenueTaken => Self::VenueTaken,
             Refusal::ShowtimeCanceled => Self::ShowtimeCanceled,
+            Refusal::Denied(denial) => match denial {
+                Denial::Credentials => Self::WrongCredentials,
+                Denial::SessionOver => Self::SessionOver,
+                Denial::TooOften(_) => Self::TooManyTries,
+                Denial::Taken => Self::AddressTaken,
+                Denial::LastWay => Self::LastWay,
+                Denial::LastAdmin => Self::LastAdmin,
+                Denial::OtherAddress => Self::OtherAddress,
+                Denial::Closed => Self::OrganisationClosed,
+                Denial::NotEligible => Self::NotEligible,
+                Denial::NoSuchCode => Self::NoSuchInvitationCode,
+                Denial::Used => Self::AlreadyUsed,
+                Denial::HasPlace => Self::HasPlace,
+            },
         }
     }
 }

@@ -21,7 +21,7 @@
 //! - [`rules`]: which rules a group follows while two versions of the program serve it. `bounds`: how much a machine has
 //!   room for.
 //! - [`ids`], [`money`], [`time`]: the smallest parts. [`seat_map`]: the layout of a venue, imported by [`plan`].
-//! - [`shard`] and [`directory`]: the machines.
+//! - [`shard`] and [`directory`]: the machines. [`people`]: accounts, teams and keys, which both keep.
 //! - [`draw`] and [`merkle`]: what an outsider needs to check a draw.
 //! - `look`: queries that take several looks at the state. `search`: the search for events.
 //! - [`row`] and [`codec`]: how a machine is stored. `model`: naive models that tests compare the machines
@@ -55,6 +55,7 @@ pub mod money;
 mod neighbours;
 pub mod outcome;
 mod packing;
+pub mod people;
 pub mod plan;
 #[deprecated(note = "bugs are planted in a copy of the code: see sim/planted")]
 pub mod planted;
@@ -88,6 +89,7 @@ pub use look::{Look, Rest};
 pub use machine::{Growth, Loader, ShareSeatMap, StateMachine};
 pub use money::*;
 pub use outcome::Outcome;
+pub use people::*;
 pub use query::*;
 pub use refusal::Refusal;
 pub use row::*;

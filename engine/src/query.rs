@@ -215,6 +215,8 @@ pub enum ShardQuery {
     Addressee(OrderId),
     /// The messages to the ticket holders of a showtime: [`ShardAnswer::Messages`].
     Messages(ShowtimeId),
+    /// About people: [`ShardAnswer::People`].
+    People(crate::PeopleQuery),
 }
 
 /// Which orders are wanted. All conditions must hold.
@@ -360,6 +362,8 @@ pub enum ShardAnswer {
     Addressee(Option<Box<Addressee>>),
     /// To [`ShardQuery::Messages`], the oldest first.
     Messages(Vec<HolderMessage>),
+    /// To [`ShardQuery::People`].
+    People(crate::PeopleAnswer),
 }
 
 /// The sales of a showtime, by the day of the order.

@@ -260,6 +260,10 @@ pub enum Refusal {
     /// It was never tried, or newer tries have taken its place in the log.
     #[error("there is no such delivery")]
     NoSuchDelivery,
+
+    /// Somebody is turned away.
+    #[error("{0}")]
+    Denied(crate::Denial),
 }
 
 impl Refusal {
@@ -314,6 +318,7 @@ impl Refusal {
             Self::DrawAnnounced { .. } => 3075,
             Self::BeaconMissing => 3080,
             Self::QueueFull => 3090,
+            Self::Denied(_) => 3095,
             // The admission.
             Self::NotCalledYet { .. } => 4000,
             Self::TicketOver => 4010,

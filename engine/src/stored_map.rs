@@ -8,7 +8,7 @@ use std::ops::Deref;
 
 /// Values by `N` numbers, which are also the key of their row. For values that are few or far apart: others take less room
 /// in a [`Table`](crate::table::Table).
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct StoredMap<const N: usize, T> {
     values: BTreeMap<[u64; N], T>,
     dirty: BTreeSet<[u64; N]>,

@@ -280,7 +280,7 @@ impl Writer {
                     None => Ok(None),
                 }
             }
-            Errand::TrialWebhook(_) => Ok(None),
+            Errand::TrialWebhook(_) | Errand::Invitation(_) | Errand::AccountMail(..) => Ok(None),
         }
     }
 

@@ -11,6 +11,7 @@ mod directory;
 mod error;
 mod money;
 mod office;
+mod people;
 mod post;
 mod sender;
 mod shard;

@@ -6,7 +6,7 @@ use crate::admin::AdminError;
 use crate::succession::{Inheritance, inherit};
 use crate::{Cluster, Consistency, NodeReach, Position, ProposeError, QueryError, WatchError};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_engine::{
@@ -24,6 +24,8 @@ pub struct ClusterCalls {
     read_patience: Duration,
     /// See [`directory_index`](Self::directory_index).
     directory_index: Arc<AtomicU64>,
+    /// See [`account_groups`](Self::account_groups).
+    pub(super) account_groups: Arc<AtomicU32>,
 }
 
 /// Hears of every call, for metrics. `()` counts nothing.
@@ -64,8 +66,8 @@ impl ClusterCalls {
         write_patience: Duration,
         read_patience: Duration,
     ) -> Self {
-        let (silences, directory_index) = (Arc::default(), Arc::default());
-        Self { cluster, counter, silences, write_patience, read_patience, directory_index }
+        let (silences, directory_index, account_groups) = Default::default();
+        Self { cluster, counter, silences, write_patience, read_patience, directory_index, account_groups }
     }
 
     /// The nodes of the cluster, as they are seen from here.

@@ -3,8 +3,8 @@
 use crate::{
     AcknowledgeEvents, ChangeProfile, DropDraft, EventId, GroupId, Growth, KeepGroup, Money, MoveShowtime, Needs,
     NodeNumber, NodeState, OrganisationId, PlanGroups, PublishDraft, PutDraft, PutSetting, RaiseLevel, RegisterSink,
-    RemoveSink, Role, Sale, ScheduleAccessible, ScheduleOverlapping, SeatMap, SetLimits, ShowtimeId, Timestamp, UserId,
-    VenueId,
+    RemoveSink, Role, Sale, ScheduleAccessible, ScheduleOverlapping, SeatMap, SetLimits, ShowtimeId, StaffCommand,
+    Timestamp, UserId, VenueId,
 };
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -94,10 +94,12 @@ pub enum DirectoryCommand {
     PlanGroups(PlanGroups),
     /// See [`KeepGroup`].
     KeepGroup(KeepGroup),
+    /// See [`StaffCommand`].
+    Staff(Box<StaffCommand>),
 }
 
 impl DirectoryCommand {
-    /// Whether it changes the cluster itself. Only nodes and operators may send such a command.
+    /// Whether it changes the cluster itself, its keys, or a role that holds everywhere. Only nodes and operators may send such a command.
     pub fn is_for_operators(&self) -> bool {
         match self {
             Self::SetGroups(_)
@@ -108,7 +110,14 @@ impl DirectoryCommand {
             | Self::RetireNode(_)
             | Self::SetLimits(_)
             | Self::RaiseLevel(_)
+            | Self::RotateTokenKey(_)
             | Self::PutSignIn(_) => true,
+            Self::GrantRole(GrantRole { organisation, .. }) | Self::RevokeRole(RevokeRole { organisation, .. }) => {
+                organisation.is_none()
+            }
+            // Gateways make the first key.
+            Self::PutPassKeys(ask) => ask.keys.iter().any(|key| key.number > 1),
+            Self::Staff(ask) => matches!(**ask, StaffCommand::PutOperatorKey(..) | StaffCommand::TurnKeys(_)),
             Self::Tick
             | Self::PutTokenKeys(_)
             | Self::CreateOrganisation(_)
@@ -123,14 +132,10 @@ impl DirectoryCommand {
             | Self::UpdateVenue(_)
             | Self::CreateUser(_)
             | Self::UpdateUser(_)
-            | Self::GrantRole(_)
-            | Self::RevokeRole(_)
-            | Self::RotateTokenKey(_)
             | Self::RegisterSink(_)
             | Self::AcknowledgeEvents(_)
             | Self::RemoveSink(_)
             | Self::DescribeVenue(_)
-            | Self::PutPassKeys(_)
             | Self::TakeSignIn(_)
             | Self::PutDraft(_)
             | Self::PublishDraft(_)
@@ -182,6 +187,7 @@ impl DirectoryCommand {
             | Self::ChangeProfile(_)
             | Self::PutSetting(_)
             | Self::PlanGroups(_)
+            | Self::Staff(_)
             | Self::KeepGroup(_) => Needs::level(3),
             _ => Needs::level(1),
         }

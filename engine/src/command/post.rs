@@ -139,6 +139,10 @@ pub enum Errand {
     TrialWebhook(u64),
     /// Tells the house that this endpoint was switched off.
     EndpointOff(u64),
+    /// Mails the invitation with this id.
+    Invitation(u64),
+    /// Writes to the owner of an account. Its event names organisation 0.
+    AccountMail(UserId, crate::AccountMail),
 }
 
 /// Makes the event [`ErrandAsked`](crate::Event::ErrandAsked). Answers [`Outcome::Stored`](crate::Outcome::Stored) with its

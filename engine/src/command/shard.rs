@@ -156,6 +156,8 @@ pub enum ShardCommand {
     AskErrand(AskErrand),
     /// See [`CloseUnused`].
     CloseUnused(CloseUnused),
+    /// See [`PeopleCommand`](crate::PeopleCommand).
+    People(Box<crate::PeopleCommand>),
 }
 
 impl ShardCommand {
@@ -230,15 +232,17 @@ impl ShardCommand {
             | Self::ResendTickets(_)
             | Self::NoteMailBounce(_)
             | Self::AskErrand(_)
+            | Self::People(_)
             | Self::CloseUnused(_) => false,
         }
     }
 
-    /// What it adds for good, if it is new: a place in line, a contact, or a picture.
+    /// What it adds for good, if it is new: a place in line, a contact, an account, or a picture.
     pub fn growth(&self) -> Option<Growth> {
         match self {
             Self::JoinQueue(_) | Self::PutContact(PutContact { contact: Some(_), .. }) => Some(Growth::Line),
             Self::PutPicture(PutPicture { picture: Some(_), .. }) => Some(Growth::Catalogue),
+            Self::People(ask) => ask.growth(),
             _ => None,
         }
     }
@@ -288,6 +292,7 @@ impl ShardCommand {
             | Self::ResendTickets(_)
             | Self::NoteMailBounce(_)
             | Self::AskErrand(_)
+            | Self::People(_)
             | Self::CloseUnused(_) => Needs::level(3),
             _ => Needs::level(1),
         }

@@ -82,7 +82,7 @@ impl Directory {
     }
 
     /// Stores keys as a new version.
-    fn store_keys(&mut self, keys: Vec<TokenKey>, events: &mut Events) {
+    pub(super) fn store_keys(&mut self, keys: Vec<TokenKey>, events: &mut Events) {
         self.keys = keys;
         self.keys_version += 1;
         self.dirty.insert(Dirty::Cluster);

@@ -1,7 +1,7 @@
 //! The state machine of group 0: organisations, venues, events, and which group holds which showtime.
 //!
 //! One file per kind of thing: [`organisation`], [`venue`], [`event`], [`draft`], [`showtime`], [`overlap`] (several at
-//! one time), [`accessible`], [`amend`] (moves and profiles), [`settings`], [`user`], [`sign_in`], [`node`] (nodes and placement), [`groups`],
+//! one time), [`accessible`], [`amend`] (moves and profiles), [`settings`], [`user`], [`sign_in`], [`staff`], [`node`] (nodes and placement), [`groups`],
 //! [`cluster`] (keys), [`refound`] (after a restore). What queries look up without a search is in [`index`].
 
 mod accessible;
@@ -23,6 +23,7 @@ mod rows;
 mod settings;
 mod showtime;
 mod sign_in;
+mod staff;
 mod user;
 mod venue;
 
@@ -95,6 +96,7 @@ pub struct Directory {
     profiles: BTreeMap<ProfileOf, Profile>,
     /// Those of each house that has any, by name.
     settings: BTreeMap<OrganisationId, BTreeMap<String, crate::Setting>>,
+    roster: crate::people::roster::Roster,
     /// Derived.
     index: Index,
     /// The texts of the events that were searched. Derived.
@@ -186,6 +188,7 @@ impl Directory {
             moves: BTreeMap::new(),
             profiles: BTreeMap::new(),
             settings: BTreeMap::new(),
+            roster: Default::default(),
             index: Index::default(),
             texts: BTreeMap::new(),
             dirty: BTreeSet::new(),
@@ -260,6 +263,7 @@ impl Directory {
             DirectoryCommand::PutSetting(ask) => self.put_setting(ask),
             DirectoryCommand::PlanGroups(ask) => self.plan_groups(ask),
             DirectoryCommand::KeepGroup(ask) => self.keep_group(ask),
+            DirectoryCommand::Staff(ask) => self.change_staff(ask, events),
         }
     }
 }

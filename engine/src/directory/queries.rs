@@ -81,6 +81,7 @@ impl Directory {
                 DirectoryAnswer::Settings(self.settings.get(id).cloned().unwrap_or_default())
             }
             &DirectoryQuery::Starts { from, after } => DirectoryAnswer::Starts(self.starts(from, after)),
+            DirectoryQuery::Staff(query) => DirectoryAnswer::Staff(self.answer_staff(query)),
             DirectoryQuery::GroupPlan => DirectoryAnswer::GroupPlan(self.group_plan()),
             DirectoryQuery::Company(id) => DirectoryAnswer::Company(self.company(*id)),
             DirectoryQuery::Level => DirectoryAnswer::Level(self.state.level()),

@@ -278,6 +278,7 @@ impl Directory {
         self.moves.keys().for_each(|&id| self.write_row(Dirty::Move(id), rows));
         self.profiles.keys().for_each(|&of| self.write_row(Dirty::Profile(of), rows));
         self.settings.keys().for_each(|&id| self.write_row(Dirty::Settings(id), rows));
+        self.roster.write_all(rows);
         self.write_row(Dirty::GroupsPlanned, rows);
         self.kept.keys().for_each(|&id| self.write_row(Dirty::Kept(id), rows));
         self.renamed.keys().for_each(|&id| self.write_row(Dirty::Renamed(id), rows));
@@ -285,6 +286,7 @@ impl Directory {
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
         self.state.write_dirty(rows);
+        self.roster.write_dirty(rows);
         for dirty in std::mem::take(&mut self.dirty) {
             self.write_row(dirty, rows);
         }
@@ -393,6 +395,7 @@ impl Directory {
                 let [id] = row.key_parts()?;
                 self.renamed.insert(ShowtimeId(id), row.decode()?);
             }
+            _ if crate::people::roster::TABLES.contains(&table) => self.roster.load(table, row)?,
             TABLE_MOVES => {
                 let [id] = row.key_parts()?;
                 self.moves.insert(ShowtimeId(id), row.decode()?);

@@ -17,6 +17,13 @@ pub(super) struct SignIn {
     ends_at: Timestamp,
 }
 
+impl SignIn {
+    /// When it ends, if it is an operator's.
+    pub(super) fn of_operator(&self) -> Option<Timestamp> {
+        (self.role == Role::Admin && self.organisation.is_none()).then_some(self.ends_at)
+    }
+}
+
 impl Directory {
     pub(super) fn put_sign_in(&mut self, ask: &PutSignIn) -> Result<Outcome, Refusal> {
         let now = self.state.now;

@@ -101,6 +101,15 @@ pub enum DirectoryQuery {
     GroupPlan,
     /// With how many others a showtime shares its group: [`DirectoryAnswer::Company`].
     Company(ShowtimeId),
+    /// About people and keys: [`DirectoryAnswer::Staff`].
+    Staff(crate::StaffQuery),
+}
+
+impl DirectoryQuery {
+    /// Whether only nodes and operators may get its answer.
+    pub fn is_for_operators(&self) -> bool {
+        matches!(self, Self::Staff(crate::StaffQuery::OperatorKey))
+    }
 }
 
 /// Which events are wanted. All conditions must hold. Texts are compared without case, accents and spaces around.
@@ -203,6 +212,8 @@ pub enum DirectoryAnswer {
     GroupPlan(GroupPlan),
     /// To [`DirectoryQuery::Company`].
     Company(Option<Company>),
+    /// To [`DirectoryQuery::Staff`].
+    Staff(crate::StaffAnswer),
 }
 
 /// The shard groups of a cluster.

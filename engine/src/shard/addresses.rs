@@ -15,7 +15,7 @@ pub(super) type Addresses = BTreeMap<Mailbox, u32>;
 
 /// The mailbox of an address. Only the case of ASCII letters is ignored: the tables of Unicode differ between versions,
 /// and every replica has to find the same.
-fn mailbox(email: &str) -> Mailbox {
+pub(crate) fn mailbox(email: &str) -> Mailbox {
     let (name, domain) = email.rsplit_once('@').unwrap_or((email, ""));
     // Mail to `ann+theatre@…` goes to `ann@…`.
     let name = name.split_once('+').map_or(name, |(name, _)| if name.is_empty() { email } else { name });
@@ -76,7 +76,9 @@ impl Shard {
     pub(super) fn move_address(&mut self, id: OrderId, email: &str) {
         let places = places_of(self.order_mut(id));
         self.change_address(id, |taken| taken - places);
-        email.clone_into(&mut self.order_mut(id).email);
+        let before = std::mem::replace(&mut self.order_mut(id).email, email.to_owned());
+        self.people.index_order(id.counter(), &before, false);
+        self.people.index_order(id.counter(), email, true);
         self.change_address(id, |taken| taken + places);
     }
 

@@ -3,7 +3,7 @@
 //! `commands` has one file per command. They work on [`showtime`] (settings and seat map), [`seating`] (packed pages of
 //! seats, and the search for the best ones), [`line`](mod@line) (the cursor and the tickets), [`hold`], [`order`], and
 //! [`deadlines`] (everything that falls due). [`post`] has who is to be told what, and [`relays`] how far those have come who tell it.
-//! [`tidying`] packs what is old.
+//! [`people`] has accounts and gates. [`tidying`] packs what is old.
 //!
 //! Before and after each command everything happens that is due, in order of time. So the result depends on the
 //! commands and their times alone, not on how they were cut into batches.
@@ -30,6 +30,7 @@ mod order;
 mod order_notes;
 mod outage;
 pub(crate) mod payment_history;
+mod people;
 mod pictures;
 mod post;
 mod prices;
@@ -57,6 +58,7 @@ use crate::{
     OrderView, Outcome, Places, RaiseLevel, Refusal, Reply, Row, Sequence, ShardAnswer, ShardCommand, ShardQuery,
     ShareSeatMap, ShowtimeId, StateMachine, Timestamp, codec,
 };
+pub(crate) use addresses::mailbox;
 use commands::begin_payment::PaymentUnderWay;
 pub(crate) use commands::create_showtime::{check_each_price, check_prices};
 pub(crate) use commands::keep_accessible::check_accessible_hours;
@@ -101,6 +103,7 @@ pub struct Shard {
     transactions: transactions::Transactions,
     relays: relays::Relays,
     post: post::Post,
+    people: people::People,
     /// Live entries of waitlists by counter.
     entries: Table<Entry>,
     counters: Counters,
@@ -157,6 +160,7 @@ impl Shard {
             transactions: transactions::Transactions::default(),
             relays: relays::Relays::default(),
             post: post::Post::default(),
+            people: people::People::default(),
             entries: Table::default(),
             counters: Counters::default(),
             counters_dirty: false,
@@ -408,6 +412,12 @@ impl StateMachine for Shard {
         // Who has a ticket may come back to it at any time, and a request that comes again gets its first answer.
         let has_ticket = match &ask.command {
             ShardCommand::JoinQueue(join) => self.showtime(join.showtime).ok()?.line.ticket_of(join.user).is_some(),
+            ShardCommand::People(ask) => match **ask {
+                crate::PeopleCommand::Qualify { showtime, user, .. } => {
+                    self.showtime(showtime).ok()?.line.ticket_of(user).is_some()
+                }
+                _ => false,
+            },
             _ => false,
         };
         let is_new = !ask.request.is_some_and(|request| self.state.remembers(request));

@@ -23,7 +23,10 @@ impl Shard {
         let of = |id| self.showtimes.get(id);
         Look::Answer(match query {
             ShardQuery::Report(id) => return self.report(*id),
-            ShardQuery::Belongings(user) => return self.belongings(*user, None, Belongings::default()),
+            ShardQuery::Belongings(user) => {
+                return self.belongings(self.people.selves(*user).collect(), None, Belongings::default());
+            }
+            ShardQuery::People(query) => return self.look_for_people(query),
             ShardQuery::Beacons => return self.planned_beacons(None, Vec::new()),
             ShardQuery::Orders(filter) => return self.find_orders(filter),
             ShardQuery::Sales { showtime, days } => return self.sales(*showtime, days),
@@ -187,15 +190,20 @@ impl Shard {
         Look::Answer(ShardAnswer::Beacons(planned))
     }
 
-    /// What a buyer has in all showtimes. `found` has that of the showtimes up to `after`.
-    fn belongings(&self, user: UserId, after: Option<ShowtimeId>, mut found: Belongings) -> Look<Self> {
+    /// What a buyer has in all showtimes, under each of these ids. `found` has that of the last id up to `after`.
+    fn belongings(&self, mut users: Vec<UserId>, mut after: Option<ShowtimeId>, mut found: Belongings) -> Look<Self> {
         let mut effort = Effort::new(&self.state.bounds);
-        for (id, showtime, cost) in self.showtimes.after(after, Some(user)) {
-            effort.spend(cost + showtime.map_or(0, |showtime| self.add_belongings(showtime, user, &mut found)));
-            if effort.is_spent() {
-                return Look::More(Box::new(move |shard: &Self| shard.belongings(user, Some(id), found)));
+        while let Some(&user) = users.last() {
+            for (id, showtime, cost) in self.showtimes.after(after.take(), Some(user)) {
+                effort.spend(cost + showtime.map_or(0, |showtime| self.add_belongings(showtime, user, &mut found)));
+                if effort.is_spent() {
+                    return Look::More(Box::new(move |shard: &Self| shard.belongings(users, Some(id), found)));
+                }
             }
+            users.pop();
         }
+        found.places.sort_unstable();
+        found.places.dedup();
         Look::Answer(ShardAnswer::Belongings(Box::new(found)))
     }
 
@@ -214,7 +222,7 @@ impl Shard {
         cost::READ + newest.len() * cost::COPY
     }
 
-    fn holder(&self, id: HoldId) -> Option<Holder> {
+    pub(super) fn holder(&self, id: HoldId) -> Option<Holder> {
         let live = self.live_hold(id).map(|hold| Holder { showtime: hold.showtime, user: hold.user });
         let past = self.past_holders.get(id.counter()).filter(|_| id.group() == self.state.group);
         live.or(past.copied())

@@ -6,7 +6,7 @@ use super::hold::count;
 use super::pictures::TABLE_PICTURES;
 use super::showtime::{self, Loading, TABLE_SEAT_MAP, TABLE_SETTINGS};
 use super::transactions::{TABLE_DEALINGS, TABLE_LOOKS};
-use super::{Counters, Due, Shard, post, relays};
+use super::{Counters, Due, Shard, people, post, relays};
 use crate::bounds::Bounds;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
 use crate::{GroupId, HoldId, Loader, OrderId, OrderState, QueueState, ShowtimeId};
@@ -100,6 +100,7 @@ impl Shard {
         self.transactions.write_all(rows);
         self.relays.write_all(rows);
         self.post.write_all(rows);
+        self.people.write_all(rows);
     }
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
@@ -124,6 +125,7 @@ impl Shard {
         self.transactions.write_dirty(rows);
         self.relays.write_dirty(rows);
         self.post.write_dirty(rows);
+        self.people.write_dirty(rows);
     }
 
     fn finish_showtimes(&mut self, loading: &mut BTreeMap<ShowtimeId, Loading>) -> Result<(), CorruptRow> {
@@ -199,6 +201,7 @@ impl Shard {
             TABLE_DEALINGS | TABLE_LOOKS => self.transactions.load(table, row)?,
             _ if relays::TABLES.contains(&table) => self.relays.load(table, row)?,
             _ if post::TABLES.contains(&table) => self.post.load(table, row)?,
+            _ if people::TABLES.contains(&table) => self.people.load(table, row)?,
             TABLE_NOTES => {
                 let [page] = row.key_parts()?;
                 self.notes.load_page(page, row)?;
@@ -258,6 +261,7 @@ impl Shard {
                 buyer.taken = buyer.taken.saturating_add(count(&order.places));
             }
             showtime.orders.push(counter);
+            self.people.index_order(counter, &order.email, true);
         }
         for (counter, entry) in self.entries.iter() {
             let showtime = self.showtimes.get_mut(&entry.showtime);

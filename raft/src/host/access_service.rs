@@ -223,6 +223,9 @@ async fn query(group: &Group, query: v1::Query, patience: Duration, limits: &Lim
     if let Some(reason) = outdated(limits.asker_level, group.state.progress().level) {
         return Err(failure(Kind::Overloaded, reason));
     }
+    if !limits.may_change_cluster && machine::is_for_operators(group.id, &query.query) {
+        return Err(failure(Kind::Forbidden, "only nodes and operators read the key of operators"));
+    }
     let unavailable = |detail: String| failure(Kind::Unavailable, detail);
     if let Some(v1::query::Consistency::AppliedMin(_)) = query.consistency
         && let Some(reason) = group.lateness(TOUCH_MAX)

@@ -248,6 +248,12 @@ pub(crate) fn check_envelope(group: GroupId, bytes: &[u8], program_level: Level)
     Ok(Checked { is_for_operators, registers_node, level: needs.group, growth })
 }
 
+/// Whether the bytes are a query whose answer only operators and nodes may get.
+pub(crate) fn is_for_operators(group: GroupId, query: &[u8]) -> bool {
+    group == GroupId::DIRECTORY
+        && codec::decode(query).is_ok_and(|query: vestibule_engine::DirectoryQuery| query.is_for_operators())
+}
+
 /// A command without content, by which a leader tells the machine the time when something is due.
 pub(crate) fn tick(group: GroupId) -> Bytes {
     let bytes = if group == GroupId::DIRECTORY {

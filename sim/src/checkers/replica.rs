@@ -97,6 +97,7 @@ fn is_there(answer: &DirectoryAnswer) -> bool {
         | DirectoryAnswer::Level(_)
         | DirectoryAnswer::Settings(_)
         | DirectoryAnswer::Starts(_)
+        | DirectoryAnswer::Staff(_)
         | DirectoryAnswer::Showtimes(_)
         | DirectoryAnswer::Groups(_)
         | DirectoryAnswer::GroupPlan(_)

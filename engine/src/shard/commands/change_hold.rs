@@ -36,7 +36,7 @@ impl Shard {
             if count(&kept).saturating_add(more) > sale.seats_per_hold_max {
                 return Err(Refusal::TooManySeats { max: sale.seats_per_hold_max });
             }
-            let taken = showtime.taken_by(ask.user);
+            let taken = self.taken_by_family(showtime, ask.user);
             if (taken - count(&removed)).saturating_add(more) > sale.seats_per_buyer_max {
                 return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
             }

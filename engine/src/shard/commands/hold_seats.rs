@@ -27,6 +27,10 @@ impl Shard {
         };
         let wanted = showtime.named_places(&ask.choice)?;
         self.check_may_hold(ask.showtime, standing, channel)?;
+        // A place in line shows that its owner has passed the gate. Who has the code of a channel needs none.
+        if sale.method == Method::Passthrough && channel.is_none() {
+            self.check_gate(ask.showtime, ask.user)?;
+        }
         let wanted_count = match &ask.choice {
             SeatChoice::Best(best) => best.quantity,
             SeatChoice::Named(_) | SeatChoice::Area { .. } => count(&wanted),
@@ -34,7 +38,7 @@ impl Shard {
         if wanted_count > sale.seats_per_hold_max {
             return Err(Refusal::TooManySeats { max: sale.seats_per_hold_max });
         }
-        let taken = showtime.buyers.get(&ask.user).map_or(0, |buyer| buyer.taken);
+        let taken = self.taken_by_family(showtime, ask.user);
         if taken.saturating_add(wanted_count) > sale.seats_per_buyer_max {
             return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
         }

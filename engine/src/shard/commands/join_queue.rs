@@ -6,6 +6,11 @@ use crate::{Event, JoinQueue, Method, Outcome, QueueState, Refusal};
 
 impl Shard {
     pub(crate) fn join_queue(&mut self, ask: &JoinQueue, events: &mut Events) -> Result<Outcome, Refusal> {
+        self.join_line(ask, false, events)
+    }
+
+    /// The same. `passes` says that the buyer passes the gate of the sale with this command.
+    pub(crate) fn join_line(&mut self, ask: &JoinQueue, passes: bool, events: &mut Events) -> Result<Outcome, Refusal> {
         let showtime = self.showtime(ask.showtime)?;
         match showtime.sale().method {
             Method::Draw | Method::Fifo => {}
@@ -25,7 +30,11 @@ impl Shard {
         if keeps_place.is_none() && showtime.line.head.joined >= self.state.limits.tickets_max {
             return Err(Refusal::QueueFull);
         }
-        let (max, taken) = (showtime.sale().seats_per_buyer_max, showtime.taken_by(ask.user));
+        if !passes && keeps_place.is_none() {
+            self.check_gate(ask.showtime, ask.user)?;
+        }
+        self.check_one_place(showtime, ask.user)?;
+        let (max, taken) = (showtime.sale().seats_per_buyer_max, self.taken_by_family(showtime, ask.user));
         if comes_again && taken >= max {
             return Err(Refusal::BuyerLimit { max, taken });
         }

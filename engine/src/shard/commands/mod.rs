@@ -116,6 +116,7 @@ impl Shard {
             ShardCommand::NoteMailBounce(ask) => self.note_mail_bounce(ask),
             ShardCommand::AskErrand(ask) => self.ask_errand(ask, events),
             ShardCommand::CloseUnused(ask) => self.close_unused(ask, events),
+            ShardCommand::People(ask) => self.change_people(ask, events),
         }
     }
 }

@@ -1,0 +1,98 @@
+//! Commands and queries about accounts, teams and keys. If a node of an older version answers a query, the error is
+//! [`CallError::Upgrading`].
+
+use super::error::CallError;
+use super::sender::ClusterCalls;
+use crate::Consistency;
+use std::sync::atomic::Ordering;
+use vestibule_engine::{
+    Account, AddressKey, AddressRecord, Directory, DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId,
+    OrganisationId, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery, RequestId, Shard, ShardAnswer, ShardCommand,
+    ShardQuery, StaffAnswer, StaffCommand, StaffQuery, Team, UserId,
+};
+
+impl ClusterCalls {
+    /// Sends a command about people to a shard.
+    pub async fn people(
+        &self,
+        group: GroupId,
+        request: RequestId,
+        command: PeopleCommand,
+    ) -> Result<Outcome, CallError> {
+        self.shard(group, request, ShardCommand::People(Box::new(command))).await?.outcome()
+    }
+
+    /// Sends a command about people or keys to the directory.
+    pub async fn staff(&self, request: RequestId, command: StaffCommand) -> Result<Outcome, CallError> {
+        self.directory(request, DirectoryCommand::Staff(Box::new(command))).await?.outcome()
+    }
+
+    /// Asks a shard about people.
+    pub async fn ask_people(
+        &self,
+        group: GroupId,
+        query: PeopleQuery,
+        consistency: Consistency,
+    ) -> Result<PeopleAnswer, CallError> {
+        match self.ask_newer::<Shard>(group, &ShardQuery::People(query), consistency).await? {
+            Some(ShardAnswer::People(answer)) => Ok(answer),
+            _ => Err(CallError::Upgrading),
+        }
+    }
+
+    /// Asks the directory about people or keys.
+    pub async fn ask_staff(&self, query: StaffQuery, consistency: Consistency) -> Result<StaffAnswer, CallError> {
+        match self.ask_newer::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Staff(query), consistency).await? {
+            Some(DirectoryAnswer::Staff(answer)) => Ok(answer),
+            _ => Err(CallError::Upgrading),
+        }
+    }
+
+    /// The number of groups that keep accounts; 0 before the first account. It never changes afterwards.
+    pub async fn account_groups(&self) -> Result<u32, CallError> {
+        if self.account_groups.load(Ordering::Relaxed) == 0
+            && let StaffAnswer::AccountGroups(groups) =
+                self.ask_staff(StaffQuery::AccountGroups, Consistency::Linearizable).await?
+        {
+            self.account_groups.fetch_max(groups, Ordering::Relaxed);
+        }
+        Ok(self.account_groups.load(Ordering::Relaxed))
+    }
+
+    /// An account. The caller has checked that its home exists.
+    pub async fn account(&self, user: UserId, consistency: Consistency) -> Result<Option<Box<Account>>, CallError> {
+        let Some(home) = user.home() else { return Ok(None) };
+        match self.ask_people(home, PeopleQuery::Account(user), consistency).await? {
+            PeopleAnswer::Account(account) => Ok(account),
+            _ => Ok(None),
+        }
+    }
+
+    /// What is known of an address, as of now.
+    pub async fn address(&self, key: AddressKey) -> Result<AddressRecord, CallError> {
+        let groups @ 1.. = self.account_groups().await? else { return Ok(AddressRecord::default()) };
+        match self.ask_people(key.home(groups), PeopleQuery::Address(key), Consistency::Linearizable).await? {
+            PeopleAnswer::Address(record) => Ok(record),
+            _ => Ok(AddressRecord::default()),
+        }
+    }
+
+    /// The account that has an address, as of now. A claim alone is not enough.
+    pub async fn owner(
+        &self,
+        key: AddressKey,
+        record: &AddressRecord,
+    ) -> Result<Option<(UserId, Box<Account>)>, CallError> {
+        let Some((user, _)) = record.owner else { return Ok(None) };
+        let account = self.account(user, Consistency::Linearizable).await?;
+        Ok(account.filter(|account| account.keys().any(|own| own == key)).map(|account| (user, account)))
+    }
+
+    /// A team, as of now.
+    pub async fn team(&self, house: OrganisationId) -> Result<Box<Team>, CallError> {
+        match self.ask_staff(StaffQuery::Team(house), Consistency::Linearizable).await? {
+            StaffAnswer::Team(team) => Ok(team),
+            _ => Ok(Box::default()),
+        }
+    }
+}

@@ -1,0 +1,275 @@
+//! What each [`AccountChange`] does. It works on a copy, which is dropped if the change is refused.
+
+use super::*;
+use crate::group_state::{check_email, check_text};
+use crate::{Millis, Outcome};
+
+const SESSIONS_MAX: usize = 20;
+const LINKS_MAX: usize = 8;
+const LOGINS_MAX: usize = 8;
+const FORMERS_MAX: usize = 8;
+const RECOVERY_MAX: usize = 10;
+
+pub(super) fn check_wishes(wishes: &Wishes) -> Result<(), Refusal> {
+    check_text("name", &wishes.name, 0, 400)?;
+    if wishes.language.is_valid() {
+        Ok(())
+    } else {
+        Err(Refusal::out_of_bounds("language", "it is not two small letters"))
+    }
+}
+
+pub(super) fn check_login(login: &Login) -> Result<(), Refusal> {
+    check_text("provider", &login.provider, 1, 40)
+}
+
+/// Adds to a list, of which the oldest make room.
+fn push_within<T>(list: &mut Vec<T>, item: T, max: usize) {
+    list.push(item);
+    list.drain(..list.len().saturating_sub(max));
+}
+
+pub(super) fn begin_session(
+    account: &mut Account,
+    new: &NewSession,
+    strength: Strength,
+    now: Timestamp,
+) -> Result<(), Refusal> {
+    let NewSession { id, secret, device, former } = new.clone();
+    check_text("device", &device, 0, 60)?;
+    let sessions = &mut account.sessions;
+    // Whoever knows only the password must not push out those who have shown the code too.
+    let weakest = (0..sessions.len()).min_by_key(|&at| (sessions[at].strength != Strength::Half, sessions[at].used_at));
+    if let Some(at) = weakest.filter(|_| sessions.len() >= SESSIONS_MAX) {
+        sessions.remove(at);
+    }
+    sessions.push(Session { id, secret, strength, device, began_at: now, proved_at: now, used_at: now });
+    if let Some(former) = former.filter(|former| !account.formers.contains(former)) {
+        push_within(&mut account.formers, former, FORMERS_MAX);
+    }
+    Ok(())
+}
+
+fn check_claim(claimed_at: Timestamp, now: Timestamp) -> Result<(), Refusal> {
+    if now <= claimed_at + CLAIM_LIFE { Ok(()) } else { Err(Refusal::NoSuchSignIn) }
+}
+
+impl Account {
+    pub(super) fn change(
+        &mut self,
+        change: &AccountChange,
+        now: Timestamp,
+    ) -> Result<(Outcome, Option<AccountMail>), Refusal> {
+        self.sessions.retain(|session| now < session.ends_at());
+        self.links.retain(|link| now < link.ends_at);
+        let mut mail = None;
+        match change {
+            AccountChange::SignIn(proof, factor, new) => self.sign_in(proof, factor.as_ref(), new, now)?,
+            AccountChange::Prove(session, factor) => self.prove(*session, factor.as_ref(), now)?,
+            AccountChange::TryCode => self.code_tries.take(now)?,
+            &AccountChange::Refresh { session, used, next } => {
+                return Ok((Outcome::Stored { version: self.refresh(session, used, next, now)?.into() }, None));
+            }
+            AccountChange::SignOut(id) => self.sessions.retain(|session| session.id != *id),
+            AccountChange::SignOutOthers(kept) => self.sessions.retain(|session| Some(session.id) == *kept),
+            AccountChange::Wish(wishes) => self.wishes = check_wishes(wishes).map(|()| wishes.clone())?,
+            &AccountChange::PutLink(purpose, secret, to) => self.put_link(purpose, secret, to, now)?,
+            &AccountChange::UseGrant(secret) => self.use_link(Purpose::Grant, secret)?,
+            &AccountChange::Confirm(link) => {
+                self.is_confirmed = self.use_link(Purpose::Confirm, link).map(|()| true)?
+            }
+            AccountChange::Reset(link, password) => {
+                self.use_link(Purpose::Reset, *link)?;
+                mail = self.set_password(password, None);
+                self.is_confirmed = true;
+            }
+            AccountChange::SetPassword(password, kept) => {
+                self.session_mut(*kept)?;
+                mail = self.set_password(password, Some(*kept));
+            }
+            AccountChange::WantAddress(email) => {
+                self.must_last()?;
+                self.new_email = Some(check_email(email).map(|()| email.clone())?);
+                self.links.retain(|link| link.purpose != Purpose::Move);
+            }
+            AccountChange::TakeAddress(email, claimed_at, link) => {
+                check_claim(*claimed_at, now)?;
+                mail = self.take_address(email, *link)?;
+            }
+            AccountChange::AddLogin(login, claimed_at) => {
+                check_login(login).and(check_claim(*claimed_at, now)).and(self.must_last())?;
+                self.logins.retain(|other| other.key != login.key);
+                check_room("sign-ins of the account", self.logins.len(), LOGINS_MAX)?;
+                self.logins.push(login.clone());
+                mail = Some(AccountMail::Changed);
+            }
+            AccountChange::RemoveLogin(key) => {
+                self.logins.retain(|login| login.key != *key);
+                self.must_last().map_err(|_| Denial::LastWay)?;
+            }
+            AccountChange::SetAuthenticator(authenticator, session) => {
+                self.authenticator.clone_from(authenticator);
+                mail = self.factors_changed(authenticator.as_ref().map(|_| *session), now)?;
+            }
+            AccountChange::AddPasskey(passkey, session) => {
+                check_text("device", &passkey.device, 0, 60)?;
+                check_room("bytes of a passkey", passkey.key.len(), 2_049)?;
+                self.passkeys.retain(|other| other.id != passkey.id);
+                check_room("passkeys of the account", self.passkeys.len(), PASSKEYS_MAX)?;
+                self.passkeys.push(Passkey { added_at: now, ..passkey.clone() });
+                mail = self.factors_changed(Some(*session), now)?;
+            }
+            AccountChange::RemovePasskey(id) => {
+                self.passkeys.retain(|passkey| passkey.id != *id);
+                mail = self.factors_changed(None, now)?;
+            }
+            AccountChange::SetRecovery(codes) => {
+                check_room("recovery codes", codes.len(), RECOVERY_MAX + 1)?;
+                self.recovery.clone_from(codes);
+            }
+            AccountChange::Adopted(former) => self.formers.retain(|other| other != former),
+            AccountChange::Close => {}
+        }
+        Ok((Outcome::Done, mail))
+    }
+
+    /// Refuses to add a way in to an account that the owner of its address may take over yet.
+    fn must_last(&self) -> Result<(), Refusal> {
+        self.ends_at().map_or(Ok(()), |_| Err(Refusal::out_of_bounds("email", "it is not confirmed yet")))
+    }
+
+    fn session_mut(&mut self, id: u64) -> Result<&mut Session, Denial> {
+        self.sessions.iter_mut().find(|session| session.id == id).ok_or(Denial::SessionOver)
+    }
+
+    fn sign_in(
+        &mut self,
+        proof: &Proof,
+        factor: Option<&Factor>,
+        new: &NewSession,
+        now: Timestamp,
+    ) -> Result<(), Refusal> {
+        if self.session_mut(new.id).is_ok() {
+            return Ok(());
+        }
+        let holds = match *proof {
+            Proof::Password(salt) => self.password.as_ref().is_some_and(|password| password.salt == salt),
+            Proof::Link(secret) => self.use_link(Purpose::SignIn, secret).map(|()| true)?,
+            Proof::Login(key, _) => self.logins.iter().any(|login| login.key == key),
+            Proof::Passkey => matches!(factor, Some(Factor::Passkey(..))),
+        };
+        let strength = match factor {
+            _ if !holds => return Err(Denial::Credentials.into()),
+            Some(factor) => self.use_factor(factor).map(|()| Strength::Double)?,
+            None if matches!(proof, Proof::Login(_, true)) => Strength::Double,
+            None if self.authenticator.is_some() => Strength::Half,
+            None => Strength::Single,
+        };
+        begin_session(self, new, strength, now)
+    }
+
+    fn prove(&mut self, id: u64, factor: Option<&Factor>, now: Timestamp) -> Result<(), Denial> {
+        match factor {
+            Some(factor) => self.use_factor(factor)?,
+            None if self.has_factor() => return Err(Denial::Credentials),
+            None => {}
+        }
+        let session = self.session_mut(id)?;
+        (session.proved_at, session.used_at) = (now, now);
+        session.strength = if factor.is_some() { Strength::Double } else { Strength::Single };
+        Ok(())
+    }
+
+    /// Each code, and each count of a passkey, works once.
+    fn use_factor(&mut self, factor: &Factor) -> Result<(), Denial> {
+        let may_guess = self.code_tries.may_guess();
+        match *factor {
+            Factor::Code(step) => {
+                let authenticator = self.authenticator.as_mut().filter(|it| it.step < step && may_guess);
+                authenticator.ok_or(Denial::Credentials)?.step = step;
+            }
+            Factor::Recovery(code) => {
+                let at = self.recovery.iter().position(|other| *other == code).ok_or(Denial::Credentials)?;
+                self.recovery.remove(at);
+            }
+            Factor::Passkey(id, count) => {
+                let is_it = |it: &&mut Passkey| it.id == id && (it.count < count || it.count == 0);
+                self.passkeys.iter_mut().find(is_it).ok_or(Denial::Credentials)?.count = count;
+            }
+        }
+        self.code_tries = Tries::default();
+        Ok(())
+    }
+
+    /// Whether the session goes on.
+    fn refresh(&mut self, id: u64, used: u128, next: u128, now: Timestamp) -> Result<bool, Denial> {
+        let session = self.session_mut(id)?;
+        let goes_on = [used, next].contains(&session.secret) && session.strength != Strength::Half;
+        (session.secret, session.used_at) = (next, now);
+        self.sessions.retain(|session| goes_on || session.id != id);
+        Ok(goes_on)
+    }
+
+    fn put_link(&mut self, purpose: Purpose, secret: u128, to: AddressKey, now: Timestamp) -> Result<(), Refusal> {
+        let (minutes, address) = match purpose {
+            Purpose::Confirm => (24 * 60, self.email.as_deref().filter(|_| !self.is_confirmed)),
+            Purpose::SignIn => (10, self.confirmed()),
+            Purpose::Reset => (30, self.email.as_deref()),
+            Purpose::Move => (24 * 60, self.new_email.as_deref()),
+            Purpose::Grant => (1, None),
+        };
+        if purpose != Purpose::Grant && address.map(AddressKey::of_mail) != Some(to) {
+            return Err(Denial::OtherAddress.into());
+        }
+        push_within(
+            &mut self.links,
+            Link { purpose, secret, ends_at: now + Millis::from_secs(60 * minutes) },
+            LINKS_MAX,
+        );
+        Ok(())
+    }
+
+    /// Uses a link up, and with it the others of its kind.
+    fn use_link(&mut self, purpose: Purpose, secret: u128) -> Result<(), Refusal> {
+        self.links.iter().find(|link| (link.purpose, link.secret) == (purpose, secret)).ok_or(Refusal::NoSuchSignIn)?;
+        self.links.retain(|link| link.purpose != purpose || (purpose == Purpose::Grant && link.secret != secret));
+        Ok(())
+    }
+
+    fn set_password(&mut self, password: &PasswordHash, kept: Option<u64>) -> Option<AccountMail> {
+        self.password = Some(password.clone());
+        self.sessions.retain(|session| Some(session.id) == kept);
+        self.links.retain(|link| link.purpose == Purpose::Confirm);
+        self.new_email = None;
+        Some(AccountMail::Changed)
+    }
+
+    fn take_address(&mut self, email: &str, link: Option<u128>) -> Result<Option<AccountMail>, Refusal> {
+        check_email(email)?;
+        let is_allowed = match link {
+            Some(link) => self.use_link(Purpose::Move, link).map(|()| self.new_email.as_deref() == Some(email))?,
+            None => self.email.is_none(),
+        };
+        if !is_allowed {
+            return Err(Denial::OtherAddress.into());
+        }
+        (self.is_confirmed, self.new_email) = (true, None);
+        // They were mailed to the old address.
+        self.links.clear();
+        Ok(self.email.replace(email.to_owned()).map(AccountMail::Moved))
+    }
+
+    /// `shown` is the session that has added a factor, and so has shown it.
+    fn factors_changed(&mut self, shown: Option<u64>, now: Timestamp) -> Result<Option<AccountMail>, Refusal> {
+        self.must_last()?;
+        if let Some(id) = shown {
+            let session = self.session_mut(id)?;
+            (session.strength, session.proved_at, session.used_at) = (Strength::Double, now, now);
+        }
+        if !self.has_factor() {
+            self.recovery.clear();
+            self.sessions.iter_mut().for_each(|session| session.strength = session.strength.min(Strength::Single));
+        }
+        Ok(Some(AccountMail::Changed))
+    }
+}

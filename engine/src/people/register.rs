@@ -1,0 +1,283 @@
+//! The accounts whose home a group is, and the addresses whose home it is.
+//!
+//! Both are kept as the bytes of their rows: that takes a third of the memory, and they are read seldom.
+
+use super::account::spend;
+use super::changes::{begin_session, check_login, check_wishes};
+use super::*;
+use crate::group_state::check_email;
+use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
+use crate::{Millis, Outcome, UserId, codec};
+use serde::de::DeserializeOwned;
+use std::collections::{BTreeMap, BTreeSet};
+use std::marker::PhantomData;
+
+const TABLE_ACCOUNTS: u8 = 0x4a;
+const TABLE_ADDRESSES: u8 = 0x4b;
+pub(crate) const TABLES: [u8; 2] = [TABLE_ACCOUNTS, TABLE_ADDRESSES];
+
+/// The most accounts of a group.
+const ACCOUNTS_MAX: usize = 16_000_000;
+/// The most addresses that nobody has, of which a group remembers tries. Those that would end first make room.
+const STRAYS_MAX: usize = 1_000_000;
+/// How many records that have ended each command removes. No command adds more.
+const SWEPT: usize = 4;
+const MAILS_PER_HOUR: u64 = 3;
+
+/// The mail that a command asks for.
+pub(crate) type Mail = Option<(UserId, AccountMail)>;
+
+/// A record that may end by itself.
+trait Passing: Serialize + DeserializeOwned {
+    fn end(&self) -> Option<Timestamp>;
+}
+
+impl Passing for Account {
+    fn end(&self) -> Option<Timestamp> {
+        self.ends_at()
+    }
+}
+
+impl Passing for AddressRecord {
+    fn end(&self) -> Option<Timestamp> {
+        let newcomer = self.newcomer.map_or(Timestamp(0), |(_, end)| end);
+        self.owner.is_none().then(|| newcomer.max(self.tries.whole_at).max(self.mails_whole_at))
+    }
+}
+
+#[derive(Debug, Clone)]
+struct Records<T> {
+    rows: BTreeMap<u128, Box<[u8]>>,
+    /// Derived.
+    ends: BTreeSet<(Timestamp, u128)>,
+    dirty: BTreeSet<u128>,
+    kind: PhantomData<T>,
+}
+
+impl<T> Default for Records<T> {
+    fn default() -> Self {
+        Self { rows: BTreeMap::new(), ends: BTreeSet::new(), dirty: BTreeSet::new(), kind: PhantomData }
+    }
+}
+
+impl<T: Passing> Records<T> {
+    fn stored(&self, key: u128) -> Option<T> {
+        self.rows.get(&key).map(|row| codec::decode(&row[1..]).expect("it was encoded here"))
+    }
+
+    fn get(&self, key: u128, now: Timestamp) -> Option<T> {
+        self.stored(key).filter(|record| record.end().is_none_or(|end| now < end))
+    }
+
+    fn put(&mut self, key: u128, record: Option<&T>) {
+        if let Some(end) = self.stored(key).and_then(|before| before.end()) {
+            self.ends.remove(&(end, key));
+        }
+        self.ends.extend(record.and_then(T::end).map(|end| (end, key)));
+        match record {
+            Some(record) => self.rows.insert(key, row_value(record).as_slice().into()),
+            None => self.rows.remove(&key),
+        };
+        self.dirty.insert(key);
+    }
+
+    fn sweep(&mut self, now: Timestamp, max: usize) {
+        for _ in 0..SWEPT {
+            match self.ends.first() {
+                Some(&(end, key)) if end <= now || self.ends.len() > max => self.put(key, None),
+                _ => return,
+            }
+        }
+    }
+
+    fn write_all(&self, table: u8, rows: &mut RowWriter) {
+        self.rows.iter().for_each(|(&key, row)| rows.put(row_key(table, &halves(key)), row.to_vec()));
+    }
+
+    fn write_dirty(&mut self, table: u8, rows: &mut RowWriter) {
+        for key in std::mem::take(&mut self.dirty) {
+            match self.rows.get(&key) {
+                Some(row) => rows.put(row_key(table, &halves(key)), row.to_vec()),
+                None => rows.remove(row_key(table, &halves(key))),
+            }
+        }
+    }
+
+    fn load(&mut self, row: &Row) -> Result<(), CorruptRow> {
+        let (key, record) = (whole(row.key_parts()?), row.decode::<T>()?);
+        self.ends.extend(record.end().map(|end| (end, key)));
+        self.rows.insert(key, row.value.as_slice().into());
+        Ok(())
+    }
+}
+
+/// The accounts and addresses of one group.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Register {
+    accounts: Records<Account>,
+    addresses: Records<AddressRecord>,
+}
+
+impl Register {
+    pub(crate) fn account(&self, user: UserId, now: Timestamp) -> Option<Account> {
+        self.accounts.get(user.0, now)
+    }
+
+    pub(crate) fn address(&self, key: AddressKey, now: Timestamp) -> AddressRecord {
+        let record = self.addresses.get(key.0, now).unwrap_or_default();
+        AddressRecord { newcomer: record.newcomer.filter(|(_, end)| now < *end), ..record }
+    }
+
+    /// Executes a command, if it is about accounts.
+    pub(crate) fn execute(
+        &mut self,
+        command: &PeopleCommand,
+        now: Timestamp,
+    ) -> Option<Result<(Outcome, Mail), Refusal>> {
+        let result = match command {
+            PeopleCommand::Register(ask) => self.register(ask, now).map(|mail| (Outcome::Done, mail)),
+            PeopleCommand::Change(user, change) => self.change(*user, change, now),
+            PeopleCommand::Address(key, step) => self.step(*key, step, now),
+            _ => return None,
+        };
+        if result.is_ok() {
+            self.accounts.sweep(now, usize::MAX);
+            self.addresses.sweep(now, STRAYS_MAX);
+        }
+        Some(result)
+    }
+
+    fn register(&mut self, ask: &Registration, now: Timestamp) -> Result<Mail, Refusal> {
+        check_wishes(&ask.wishes)?;
+        ask.user.home().ok_or_else(|| Refusal::out_of_bounds("user", "it is not the id of an account"))?;
+        let (key, email, password, logins) = match &ask.origin {
+            Origin::Typed(email, password) | Origin::Invited(email, password) => {
+                check_email(email)?;
+                (AddressKey::of_mail(email), Some(email.clone()), Some(password.clone()), Vec::new())
+            }
+            Origin::Login(login) => check_login(login).map(|()| (login.key, None, None, vec![login.clone()]))?,
+        };
+        let mut account = Account {
+            email,
+            is_confirmed: matches!(ask.origin, Origin::Invited(..)),
+            new_email: None,
+            wishes: ask.wishes.clone(),
+            created_at: now,
+            password,
+            authenticator: None,
+            passkeys: Vec::new(),
+            recovery: Vec::new(),
+            code_tries: Tries::default(),
+            logins,
+            sessions: Vec::new(),
+            links: Vec::new(),
+            formers: Vec::new(),
+        };
+        begin_session(&mut account, &ask.session, Strength::Single, now)?;
+        if self.account(ask.user, now).is_some() {
+            return Ok(None);
+        }
+        let (mut address, mut mail) = (self.address(key, now), None);
+        match account.ends_at() {
+            Some(end) => {
+                address.newcomer = Some((ask.user, end));
+                let wanted = address.owner.map(|(owner, _)| (owner, AccountMail::Known));
+                mail = address.may_mail(now).then(|| wanted.unwrap_or((ask.user, AccountMail::Link(Purpose::Confirm))));
+            }
+            None => address.claim(ask.user, now)?,
+        }
+        check_room("accounts", self.accounts.rows.len(), ACCOUNTS_MAX)?;
+
+        self.accounts.put(ask.user.0, Some(&account));
+        self.addresses.put(key.0, Some(&address));
+        Ok(mail)
+    }
+
+    fn change(&mut self, user: UserId, change: &AccountChange, now: Timestamp) -> Result<(Outcome, Mail), Refusal> {
+        if *change == AccountChange::Close {
+            self.accounts.put(user.0, None);
+            return Ok((Outcome::Done, None));
+        }
+        let mut account = self.account(user, now).ok_or(Refusal::NoSuchUser)?;
+        let was_confirmed = account.is_confirmed;
+        let (outcome, mail) = account.change(change, now)?;
+        // The address with which an account has registered has the same home.
+        if !was_confirmed
+            && matches!(change, AccountChange::Confirm(_) | AccountChange::Reset(..))
+            && let Some(key) = account.confirmed().map(AddressKey::of_mail)
+        {
+            let mut address = self.address(key, now);
+            address.claim(user, now)?;
+            self.addresses.put(key.0, Some(&address));
+        }
+        self.accounts.put(user.0, Some(&account));
+        Ok((outcome, mail.filter(|_| was_confirmed).map(|mail| (user, mail))))
+    }
+
+    fn step(&mut self, key: AddressKey, step: &AddressStep, now: Timestamp) -> Result<(Outcome, Mail), Refusal> {
+        let (mut address, mut outcome, mut mail) = (self.address(key, now), Outcome::Done, None);
+        match *step {
+            AddressStep::Try => {
+                address.tries.take(now)?;
+                outcome = Outcome::Stored { version: address.tries.may_guess().into() };
+            }
+            AddressStep::Passed => address.tries = Tries::default(),
+            AddressStep::Mail(purpose) => {
+                // A link that only signs in would open an account whose password a stranger may have chosen.
+                let newcomer = address.newcomer.filter(|_| purpose == Purpose::Reset);
+                let user = address.owner.or(newcomer).map(|(user, _)| user);
+                address.mails_whole_at = spend(address.mails_whole_at, now, MAILS_PER_HOUR)?;
+                mail = user.map(|user| (user, AccountMail::Link(purpose)));
+            }
+            AddressStep::MailFor(user, purpose) => {
+                address.mails_whole_at = spend(address.mails_whole_at, now, MAILS_PER_HOUR)?;
+                mail = Some(match address.owner {
+                    Some((owner, _)) if owner != user => (owner, AccountMail::Known),
+                    _ => (user, AccountMail::Link(purpose)),
+                });
+            }
+            AddressStep::Claim(user) => {
+                address.claim(user, now)?;
+                outcome = Outcome::Stored { version: now.0 };
+            }
+            AddressStep::Release(user, at) => address.owner = address.owner.filter(|claim| *claim != (user, at)),
+        }
+        self.addresses.put(key.0, Some(&address));
+        Ok((outcome, mail))
+    }
+
+    pub(crate) fn write_all(&self, rows: &mut RowWriter) {
+        self.accounts.write_all(TABLE_ACCOUNTS, rows);
+        self.addresses.write_all(TABLE_ADDRESSES, rows);
+    }
+
+    pub(crate) fn write_dirty(&mut self, rows: &mut RowWriter) {
+        self.accounts.write_dirty(TABLE_ACCOUNTS, rows);
+        self.addresses.write_dirty(TABLE_ADDRESSES, rows);
+    }
+
+    pub(crate) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
+        if table == TABLE_ACCOUNTS { self.accounts.load(row) } else { self.addresses.load(row) }
+    }
+}
+
+impl AddressRecord {
+    /// Whether an account that has claimed it, and does not have it, can no longer get it by that claim.
+    pub fn has_old_claim(&self, now: Timestamp) -> bool {
+        self.owner.is_some_and(|(_, at)| at + Millis(2 * CLAIM_LIFE.0) < now)
+    }
+
+    fn claim(&mut self, user: UserId, now: Timestamp) -> Result<(), Denial> {
+        if self.owner.is_some_and(|(owner, _)| owner != user) {
+            return Err(Denial::Taken);
+        }
+        self.owner = Some((user, now));
+        self.newcomer = self.newcomer.filter(|(newcomer, _)| *newcomer != user);
+        Ok(())
+    }
+
+    /// Counts a mail, if another may be sent.
+    fn may_mail(&mut self, now: Timestamp) -> bool {
+        spend(self.mails_whole_at, now, MAILS_PER_HOUR).map(|whole_at| self.mails_whole_at = whole_at).is_ok()
+    }
+}

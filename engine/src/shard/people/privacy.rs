@@ -1,0 +1,106 @@
+//! `Erase` and `Forget`: names and addresses leave orders. Seats, sums and payments stay, so that the books do.
+
+use super::People;
+use crate::shard::Shard;
+use crate::{
+    ERASED_ADDRESS, ExactAddress, Forgotten, OrderChanged, OrderId, OrderState, OrderView, OrganisationId, Outcome,
+    PutContact, Refusal, ShowtimeId, Timestamp,
+};
+use std::collections::BTreeMap;
+
+/// The most orders or rows that one command goes through.
+const STEP: usize = 256;
+
+impl People {
+    /// Notes that an order has an address, or has it no longer.
+    pub(crate) fn index_order(&mut self, counter: u64, email: &str, has_it: bool) {
+        if email != ERASED_ADDRESS {
+            let entry = (ExactAddress::of(email).0 as u32, counter);
+            _ = if has_it { self.by_address.insert(entry) } else { self.by_address.remove(&entry) };
+        }
+    }
+}
+
+/// Whether money may still move, so that its buyer must be reached.
+fn is_open(order: &OrderView) -> bool {
+    order.state == OrderState::PendingPayment || crate::shard::order::owes(order)
+}
+
+fn is_meant(order: &OrderView, what: Forgotten) -> bool {
+    let is_unpaid = matches!(order.state, OrderState::Canceled | OrderState::Expired) && order.captured.amount == 0;
+    order.email != ERASED_ADDRESS && (what == Forgotten::All || what == Forgotten::Unpaid && is_unpaid)
+}
+
+impl Shard {
+    /// The newest first.
+    pub(super) fn orders_of_address(&self, address: ExactAddress) -> impl Iterator<Item = &OrderView> {
+        let counters = self.people.by_address.range((address.0 as u32, 0)..=(address.0 as u32, u64::MAX)).rev();
+        counters
+            .filter_map(|&(_, counter)| self.orders.get(counter))
+            .filter(move |it| ExactAddress::of(&it.email) == address)
+    }
+
+    pub(super) fn erase(&mut self, house: OrganisationId, address: ExactAddress, until: Timestamp) -> Outcome {
+        let is_of_house =
+            |order: &&OrderView| self.showtimes.is_of_house(order.showtime, house) && order.placed_at <= until;
+        let (mut found, mut has_more) = (Vec::new(), false);
+        for order in self.orders_of_address(address).filter(is_of_house) {
+            if found.len() == STEP {
+                has_more = true;
+                break;
+            }
+            has_more |= is_open(order);
+            found.extend((!is_open(order)).then_some(order.order));
+        }
+        found.iter().for_each(|order| self.blank(*order));
+        Outcome::Mended { count: found.len() as u64, has_more }
+    }
+
+    pub(super) fn forget(&mut self, id: ShowtimeId, what: Forgotten, from: u64) -> Result<Outcome, Refusal> {
+        self.showtime(id)?;
+
+        let People { claims, passed, .. } = &mut self.people;
+        let keys: Vec<_> =
+            claims.under(&[id.0]).map(|it| *it.0).chain(passed.under(&[id.0]).map(|it| *it.0)).take(STEP).collect();
+        keys.iter().for_each(|&key| _ = (claims.remove(key), passed.remove(key)));
+        if keys.len() == STEP {
+            return Ok(Outcome::Mended { count: from, has_more: true });
+        }
+        let counters = if what == Forgotten::Entries { &[][..] } else { &self.showtimes[&id].orders };
+        let from = usize::try_from(from).unwrap_or(usize::MAX).min(counters.len());
+        let (to, len) = ((from + STEP).min(counters.len()), counters.len());
+        let orders = counters[from..to].iter().filter_map(|&counter| self.orders.get(counter));
+        let found: Vec<OrderId> = orders.filter(|it| is_meant(it, what) && !is_open(it)).map(|it| it.order).collect();
+        found.into_iter().for_each(|order| self.blank(order));
+        // While an order waits for money, the showtime is looked at again later.
+        let mut open = self.showtimes[&id].live_holds > 0;
+        open |= to == len
+            && self.due_refunds.iter().any(|(counter, _)| self.orders.get(counter).is_some_and(|it| it.showtime == id));
+        if to == len && (what < Forgotten::All || !open) {
+            self.people.forgotten.insert([id.0], what.max(self.people.forgotten.get(&[id.0]).copied().unwrap_or(what)));
+        }
+        Ok(Outcome::Mended { count: to as u64, has_more: to < len })
+    }
+
+    fn blank(&mut self, id: OrderId) {
+        self.move_address(id, ERASED_ADDRESS);
+        self.names.remove(id.counter());
+        if let Some(mut notes) = self.notes.remove(id.counter()) {
+            notes.retain(|note| matches!(note.change, OrderChanged::Refunded { .. }));
+            notes.into_iter().for_each(|note| self.keep_note(id, note));
+        }
+        let &mut OrderView { showtime, user, .. } = self.order_mut(id);
+        // It is refused only if they never were in line.
+        let _ = self.put_contact(&PutContact { showtime, user, contact: None });
+    }
+
+    pub(super) fn unforgotten(
+        &self,
+        houses: &[OrganisationId],
+    ) -> Vec<(ShowtimeId, Option<OrganisationId>, Option<Forgotten>)> {
+        let mut all: BTreeMap<_, _> = self.people.gates.keys().map(|&[id]| (ShowtimeId(id), None)).collect();
+        all.extend(houses.iter().flat_map(|&house| self.showtimes.of_house(house).map(move |id| (id, Some(house)))));
+        let all = all.into_iter().map(|(id, house)| (id, house, self.people.forgotten.get(&[id.0]).copied()));
+        all.filter(|(_, house, done)| done.is_none() || house.is_some() && *done != Some(Forgotten::All)).collect()
+    }
+}
