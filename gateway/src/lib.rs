@@ -33,9 +33,9 @@ mod presence;
 mod routes;
 mod tokens;
 
-pub use front::{Gateway, GatewayError, OrganizerToken, rights, serve};
+pub use front::{Gateway, GatewayError, OldKeys, OrganizerToken, duties, rights, serve};
 pub use ground::config::{GatewayConfig, HeavyWork};
 pub use routes::openapi;
-pub use vestibule_api::rights::{Right, Who};
+pub use vestibule_api::rights::{Duty, Right, Scope, Scopes, Who};
 pub use vestibule_letters::{Mailbox, OwnHosts};
 pub use vestibule_payments::direct::{Charge, ChargeError, NoPayments, PaymentProvider, Refund, RefundError, Sandbox};

@@ -138,6 +138,13 @@ impl Desk {
         let organiser = caller.organiser()?;
         organiser.must_own(house)?;
         let texts = checked(&[OF_SELLER, OF_BANK].concat(), texts)?;
+        // This says where buyers send their money.
+        if OF_BANK.iter().any(|(name, _)| texts.contains_key(*name)) {
+            caller.may(vestibule_api::rights::Scope::Money)?;
+            if caller.session().is_ok() {
+                self.fresh_account(caller).await?;
+            }
+        }
         self.change_profile(organiser.user, key, ProfileOf::Organisation(house), texts).await
     }
 

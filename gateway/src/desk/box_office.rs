@@ -228,7 +228,7 @@ impl Desk {
         let organiser = caller.organiser()?;
         let OrderHere { order, showtime, .. } = self.see_bought(caller, id).await?.0;
         tracing::info!(order = %id, by = %organiser.user, "a link to the tickets of an order was made");
-        let owner = Caller { user: order.user, is_guest: false, staff: None, by_cookie: false, ..caller };
+        let owner = Caller::plain(order.user, caller.grant, false);
         let ticket = TicketId { showtime: order.showtime, number: order.ticket.unwrap_or_default() };
         Ok(PlaceGrant { owner, ticket, position: 0, starts_at: showtime.starts_at() })
     }

@@ -28,6 +28,7 @@ impl Desk {
     ) -> Result<Done<OrderHere>, Fault> {
         key.required()?;
         let (email, name) = (typed::address(email)?, name.map(typed::buyer).transpose()?);
+        let caller = self.acting(caller, vestibule_engine::Thing::Hold(hold)).await?;
         let user = self.buyer_of_hold(caller, hold).await?;
         self.must_be_payable(hold).await?;
         let (applied, name) =

@@ -104,13 +104,18 @@ impl Desk {
                 return Err(Fault::NotAdmitted("holding needs the admission token: claim it first"));
             }
         };
-        let user = caller.user;
+        let user = caller.buyer()?;
         let showtime = self.mirror.showtime(id).await?;
         let choice = self.choice(caller, &showtime, wanted, key).await?;
         let channel = channel.map(Channel::into_name);
         let is_accessible = matches!(&choice, SeatChoice::Best(best) if best.accessible || best.companion);
         let command = ShardCommand::HoldSeats(HoldSeats { showtime: id, user, ticket, channel, choice });
-        let applied = self.cluster.shard(id.group(), key.request(&*self.ids, user), command).await?;
+        let again = caller.has_credentials().then(|| command.clone());
+        let mut applied = self.cluster.shard(id.group(), key.request(&*self.ids, user), command).await?;
+        if let Some(command) = again.filter(|_| applied.result == Err(vestibule_engine::Denial::NotEligible.into())) {
+            Box::pin(self.pass_gate(caller, id, Default::default())).await?;
+            applied = self.cluster.shard(id.group(), key.step("passed").request(&*self.ids, user), command).await?;
+        }
         if applied.result == Err(vestibule_engine::Refusal::NoSeatsFit)
             && !is_accessible
             && let Ok(status) = showtime.status().await

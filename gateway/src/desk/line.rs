@@ -31,8 +31,12 @@ impl Desk {
             return Err(Fault::WrongToken("this token is for another line"));
         }
         self.mirror.check_group(showtime.group(), no_such_showtime).await?;
-        let command = ShardCommand::JoinQueue(JoinQueue { showtime, user });
-        let applied = self.cluster.shard(showtime.group(), key.request(&*self.ids, user), command).await?;
+        let applied = if caller.has_credentials() {
+            Box::pin(self.qualify(caller, showtime, Default::default(), Some(key))).await?
+        } else {
+            let command = ShardCommand::JoinQueue(JoinQueue { showtime, user });
+            self.cluster.shard(showtime.group(), key.request(&*self.ids, user), command).await?
+        };
         let done = applied.done(None, |outcome| match outcome {
             Outcome::Queued { ticket, joined } => Ok((ticket, joined)),
             other => Err(other),

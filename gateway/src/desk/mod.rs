@@ -4,13 +4,14 @@
 //! value or the [`Fault`](crate::ground::fault::Fault) that it gets. The gateway's own rules stand here once: who may do it,
 //! which group is asked, what is cached. Nothing here knows HTTP: tokens and cookies are made by the face that needs them.
 //!
-//! `state`: the desk itself, with its `standings`, `due_groups`, `provider_state`, `post_state` and `operators`. `done`: the result of a change.
+//! `state`: the desk itself, with its `standings`, `due_groups`, `provider_state`, `post_state`, `people_state` and `operators`. `done`: the result of a change.
 //!
 //! | For | Modules |
 //! |---|---|
 //! | buyers, in the order in which they meet them | `catalogue`, `line`, `contacts`, `draw`, `standing`, `channels`, `accessible`, `holds`, `checkout`, `addresses`, `payments`, `redirects`, `sandbox`, `transfers`, `orders`, `pass_keys`, `short_links`, `papers` |
 //! | organisers who prepare a sale | `sign_in`, `venues`, `events`, `outline`, `drafts`, `overlap`, `crowd`, `selling`, `own_group` |
 //! | organisers while it sells | `steering`, `settings`, `amend`, `about`, `kept_back`, `areas`, `seat_words`, `box_office`, `refunds`, `sales`, `last_names`, `movements`, `demand`, `statements`, `ledger`, `mails` and `webhooks` with their `post` |
+//! | everybody who is somebody | `people` |
 //! | operators | `cluster`, `reach`, `dead_letters` |
 //! | nobody who waits | `notices`, calls to `providers`, `reconciler` with its `schedule`, `polling` and `paying_back`; `presence`, `beacons` |
 
@@ -51,6 +52,8 @@ mod papers;
 mod pass_keys;
 mod paying_back;
 mod payments;
+pub(crate) mod people;
+mod people_state;
 mod polling;
 mod post;
 mod post_state;
@@ -114,7 +117,6 @@ pub(crate) use sales::{Guests, quantity, wheelchair_spaces};
 pub(crate) use seat_words::{read as read_seats, write as write_seats, write_places};
 pub(crate) use selling::NewShowtime;
 pub(crate) use settings::{SaleChange, Settings};
-pub(crate) use sign_in::SignedIn;
 pub(crate) use standings::Standing;
 pub(crate) use state::Desk;
 pub(crate) use statements::Booking;

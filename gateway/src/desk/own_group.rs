@@ -144,6 +144,12 @@ impl Desk {
         was_open: bool,
     ) -> Result<OwnGroup, Fault> {
         let (id, organiser) = (old.id(), caller.organiser()?);
+        let gate = self.see_gate(id, true).await?;
+        if gate.gate != vestibule_engine::Gate::default() || gate.codes > 0 {
+            return Err(Fault::CannotMove(
+                "it says who may take part, and that would be lost: move a sale before you say so",
+            ));
+        }
         let close = ShardCommand::CloseUnused(CloseUnused { showtime: id });
         let closed = self.cluster.shard(id.group(), closing(request, was_open), close).await?;
         old.changed(closed.position.index);

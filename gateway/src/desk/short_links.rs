@@ -64,7 +64,7 @@ impl Desk {
         Ok((self.here(Box::new(bought.order), bought.name).await?, passes))
     }
 
-    async fn link_key(&self) -> Result<LinkKey, Fault> {
+    pub(super) async fn link_key(&self) -> Result<LinkKey, Fault> {
         let known = self.link_key.read().clone();
         if let Some((key, _)) = known.filter(|(_, read_at)| read_at.elapsed() < KEY_AGE_MAX) {
             return Ok(key);

@@ -2,6 +2,7 @@
 
 use super::due_groups::DueGroups;
 use super::operators::Operators;
+use super::people_state::People;
 use super::post_state::Post;
 use super::provider_state::Providers;
 use super::standings::Standings;
@@ -58,6 +59,7 @@ pub(crate) struct Desk {
     pub(super) retries: Arc<Semaphore>,
     pub(super) providers: Providers,
     pub(crate) post: Post,
+    pub(crate) people: People,
     pub(super) due_groups: DueGroups,
     /// How operators reach the nodes, if that is set.
     pub(super) operators: RwLock<Option<Arc<Operators>>>,
@@ -94,6 +96,7 @@ impl Desk {
             returns: Returns::default(),
             catalogue: Catalogue::new(cluster.clone()),
             post: Post::new(cluster.clone(), Arc::clone(&clock), Arc::clone(&ids), Heavy::new(one_at_a_time)),
+            people: People::new(config.heavy_work),
             playbill: Playbill::default(),
             glances: Glances::default(),
             pictures: Pictures::default(),
@@ -121,7 +124,15 @@ impl Desk {
     }
 
     pub(crate) fn set_site(&self, site: Site) {
+        if site.is_given {
+            self.tokens.set_address(&site.origin);
+        }
         *self.site.write() = Arc::new(site);
+    }
+
+    /// Whether it is known that the nodes take from this process only what gateways may send.
+    pub(crate) fn is_only_a_gateway(&self) -> bool {
+        self.operators.read().as_ref().is_some_and(|operators| operators.changes.is_none())
     }
 
     /// Sets how operators reach the nodes. `changes` is `None` if the nodes accept no changes from here.

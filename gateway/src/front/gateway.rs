@@ -258,9 +258,10 @@ impl Gateway {
 
     /// The access token of an operator, for `Authorization: Bearer`.
     ///
-    /// For operators, as [`organizer_token`](Self::organizer_token).
+    /// It needs the certificate of an operator, if the nodes ask for certificates.
     pub async fn admin_token(&self) -> Result<String, GatewayError> {
-        Ok(self.desk.tokens.access(admin(), Role::Admin, None).await?.0)
+        self.must_be_operator()?;
+        Ok(self.desk.tokens.of_operator(admin(), self.desk.config.access_ttl.as_secs()).await?)
     }
 
     /// A link by which an operator signs in to the page of the cluster, as [`sign_in_link`](Self::sign_in_link) does

@@ -10,10 +10,12 @@ mod edge;
 mod gateway;
 mod head;
 mod limits;
+mod people;
 mod request_id;
 mod router;
 mod slots;
 
 pub use connection::serve;
 pub use gateway::{Gateway, GatewayError, OrganizerToken};
-pub use router::rights;
+pub use people::OldKeys;
+pub use router::{duties, rights};

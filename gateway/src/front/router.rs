@@ -2,17 +2,26 @@
 
 use super::edge::{Edge, pass};
 use crate::http::problem::Problem;
+use crate::http::table::Need;
 use crate::{pages, routes};
 use axum::Router;
 use axum::response::IntoResponse;
 use http::{HeaderMap, Method, Uri};
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_api::rights::Right;
+use vestibule_api::rights::{Duty, Right};
 
 /// Everything that is served, and who may ask for it: pages, JSON calls and fixed paths.
 pub fn rights() -> Vec<Right> {
-    [pages::PAGES, routes::CALLS, routes::FIXED].concat()
+    [pages::PAGES, routes::CALLS, routes::FIXED].concat().into_iter().map(|(right, _)| right).collect()
+}
+
+/// The routes of houses, each with the scope that it needs and its name in the audit log.
+pub fn duties() -> Vec<Duty> {
+    let duty = |&(Right { method, path, .. }, need): &(Right, Need)| {
+        need.map(|(scope, action)| Duty { method, path, scope, action })
+    };
+    pages::PAGES.iter().chain(routes::CALLS).filter_map(duty).collect()
 }
 
 /// All routes.

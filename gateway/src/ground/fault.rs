@@ -29,6 +29,24 @@ pub(crate) enum Fault {
     WrongToken(&'static str),
     #[error("{0}")]
     WrongRole(&'static str),
+    #[error("this needs the scope {}, which this role or key does not have", .0.as_str())]
+    LacksScope(vestibule_api::rights::Scope),
+    #[error("this needs the code of an authenticator app, a recovery code, or a passkey")]
+    SecondFactor,
+    #[error("this needs a sign-in of the last ten minutes, with a second factor if the account has one")]
+    SignInAgain,
+    #[error(transparent)]
+    WeakPassword(#[from] vestibule_proofs::password::Weakness),
+    #[error("there is no such API key")]
+    NoSuchKey,
+    /// With a code of OAuth 2.
+    #[error("{1}")]
+    OAuth(Code, &'static str),
+    #[error(transparent)]
+    Busy(#[from] vestibule_proofs::password::Busy),
+    /// It may be tried again in so many seconds.
+    #[error("there were too many tries for this address")]
+    TooOften(u32),
     #[error("this belongs to another organisation")]
     WrongOrganisation,
     #[error("{0}")]
@@ -173,6 +191,12 @@ pub(crate) enum TokenFault {
     NotYet,
     #[error("the token is for another service")]
     WrongAudience,
+    #[error("the token is from another issuer")]
+    UnknownIssuer,
+    #[error("the token is signed with a key that was retired")]
+    RetiredKey,
+    #[error("the membership or API key behind the token has ended")]
+    Withdrawn,
     #[error("guests are not allowed here")]
     Guest,
 }
@@ -209,7 +233,14 @@ impl Fault {
             Self::Token(TokenFault::Expired) => Code::TokenExpired,
             Self::Token(_) => Code::InvalidToken,
             Self::WrongToken(_) => Code::WrongToken,
-            Self::WrongRole(_) => Code::WrongRole,
+            Self::WrongRole(_) | Self::LacksScope(_) => Code::WrongRole,
+            Self::SecondFactor => Code::SecondFactorRequired,
+            Self::SignInAgain => Code::SignInAgain,
+            Self::WeakPassword(_) => Code::WeakPassword,
+            Self::NoSuchKey => Code::NoSuchKey,
+            Self::OAuth(code, _) => *code,
+            Self::Busy(_) => Code::Overloaded,
+            Self::TooOften(_) => Code::TooManyTries,
             Self::WrongOrganisation => Code::WrongOrganisation,
             Self::NotAdmitted(_) => Code::NotAdmitted,
             Self::CodeRequired => Code::CodeRequired,
@@ -277,6 +308,12 @@ impl Fault {
 impl From<Refusal> for Fault {
     fn from(refusal: Refusal) -> Self {
         Self::refused(refusal, None, false)
+    }
+}
+
+impl From<vestibule_engine::Denial> for Fault {
+    fn from(denial: vestibule_engine::Denial) -> Self {
+        Refusal::from(denial).into()
     }
 }
 

@@ -376,6 +376,7 @@ fn method_label(method: &str) -> &'static str {
 
 impl CallCounter for Metrics {
     fn proposed(&self, result: Result<&Applied, &CallError>) {
+        super::effects::note(result);
         let result = match result {
             Ok(Applied { result: Ok(_), .. }) => "done",
             Ok(_) => "refused",

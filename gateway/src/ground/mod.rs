@@ -3,10 +3,12 @@
 pub(crate) mod blocking;
 pub(crate) mod clock;
 pub(crate) mod config;
+pub(crate) mod effects;
 pub(crate) mod fault;
 pub(crate) mod flights;
 pub(crate) mod idempotency;
 pub(crate) mod metrics;
+pub(crate) mod recent;
 pub(crate) mod returns;
 pub(crate) mod shared_body;
 pub(crate) mod site;

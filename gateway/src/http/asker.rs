@@ -49,7 +49,12 @@ impl FromRequestParts<Arc<Desk>> for Watcher {
             return Ok(Self(asker));
         };
         match desk.tokens.verify(token).await {
-            Ok(verified) => Ok(Self(Asker(Some(verified.caller)))),
+            Ok(verified) => {
+                let Ok(params) = axum::extract::RawPathParams::from_request_parts(parts, desk).await else {
+                    return Ok(Self(Asker(None)));
+                };
+                Ok(Self(Asker(super::session::acting(desk, verified.caller, &params).await.ok())))
+            }
             // The stream works without.
             Err(fault) if fault.is_accident() => Ok(Self(Asker(None))),
             Err(fault) => Err(fault.into()),

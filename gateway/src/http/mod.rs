@@ -1,5 +1,6 @@
 //! What the faces share: how a request is read, who sends it, and how an answer is written.
 
+pub(crate) mod account_cookies;
 pub(crate) mod answers;
 pub(crate) mod asker;
 pub(crate) mod connection;

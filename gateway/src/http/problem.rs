@@ -133,6 +133,10 @@ impl From<Fault> for Problem {
             Fault::Refused { refusal, seats, replayed } => with_facts(problem, refusal, seats).replayed(replayed),
             Fault::OfField { field, fault } => Self::from(*fault).with("field", field),
             Fault::CodeRequired | Fault::NoSuchCode => problem.with("field", "code"),
+            Fault::LacksScope(scope) => problem.with("scope", scope.as_str()),
+            Fault::WeakPassword(weakness) => problem.with("field", "password").with("reason", weakness.as_str()),
+            Fault::OAuth(code, detail) => problem.with("error", code.as_str()).with("error_description", detail),
+            Fault::TooOften(secs) => problem.come_again(|| secs),
             Fault::TooManyNamed { max } => problem.with("max", max),
             Fault::NamedTwice { seats }
             | Fault::UnknownSeats { seats }

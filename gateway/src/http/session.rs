@@ -4,6 +4,8 @@
 //! |--------------------|-------|
 //! | `session`          | an access token of the person whose browser this is |
 //! | `organiser`        | an access token of an organiser; only what is for organisers reads it |
+//! | `pending`          | one of a session that still waits for its second factor |
+//! | `login`            | a sign-in that is under way at another service |
 //! | `place-showtime_…` | a place token: what somebody has in that showtime, opened on another device of theirs |
 //! | `code-showtime_…`  | a code that opens a channel of that showtime |
 //! | `queues`           | the showtimes for which this browser waits, so that every page can say where it stands |
@@ -14,8 +16,9 @@
 
 use super::problem::Problem;
 use crate::desk::Desk;
+use crate::ground::fault::Fault;
 use crate::ground::site::Site;
-use crate::tokens::{Caller, Grant, Verified};
+use crate::tokens::{Caller, Grant, Verified, Via};
 use axum::extract::{FromRequestParts, RawPathParams};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -27,7 +30,8 @@ use std::convert::Infallible;
 use std::str::FromStr;
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_engine::{GroupId, HoldId, OrderId, OrganisationId, Role, ShowtimeId, TicketId, UserId};
+use vestibule_api::rights::Scope;
+use vestibule_engine::{GroupId, HoldId, OrderId, Role, SESSION_LIFE, ShowtimeId, Thing, TicketId, UserId};
 
 /// The longest that browsers keep a cookie, and that any gateway accepts a token: 400 days.
 const SESSION_SECS: u64 = 400 * 24 * 60 * 60;
@@ -75,14 +79,14 @@ impl Session {
     /// The person whose browser this is, if the token is valid.
     pub(crate) async fn own(&self, desk: &Desk) -> Result<Option<Verified>, Problem> {
         let Some(token) = &self.own else { return Ok(None) };
-        let verified = believed(desk, token).await?;
+        let verified = believed(desk, token, false).await?;
         Ok(verified.filter(|verified| matches!(verified.caller.grant, Grant::Access { .. })))
     }
 
     /// The owner of what was opened here in this showtime from another device.
     async fn place(&self, desk: &Desk, showtime: ShowtimeId) -> Result<Option<Verified>, Problem> {
         let Some((_, token)) = self.places.iter().find(|(of, _)| *of == showtime) else { return Ok(None) };
-        let verified = believed(desk, token).await?;
+        let verified = believed(desk, token, false).await?;
         Ok(verified.filter(|v| matches!(v.caller.grant, Grant::Place { showtime: of, .. } if of == showtime)))
     }
 
@@ -92,7 +96,8 @@ impl Session {
             Some(verified) => Some(verified),
             None => self.own(desk).await?,
         };
-        Ok(verified.map(|verified| verified.caller))
+        let Some(Verified { caller, .. }) = verified else { return Ok(None) };
+        Ok(Some(desk.acting(caller, Thing::Showtime(showtime)).await?))
     }
 
     /// The caller, for a request with these path parameters.
@@ -103,37 +108,47 @@ impl Session {
         {
             return Ok(Some(verified.caller));
         }
-        Ok(self.own(desk).await?.map(|verified| verified.caller))
+        let Some(Verified { caller, .. }) = self.own(desk).await? else { return Ok(None) };
+        acting(desk, caller, params).await.map(Some)
     }
 }
 
 /// An invalid token counts as none: the browser cannot do anything about it.
-async fn believed(desk: &Desk, token: &str) -> Result<Option<Verified>, Problem> {
-    match desk.tokens.verify(token).await {
+async fn believed(desk: &Desk, token: &str, is_change: bool) -> Result<Option<Verified>, Problem> {
+    match desk.identify(token, is_change).await {
         Ok(verified) => Ok(Some(Verified { caller: Caller { by_cookie: true, ..verified.caller }, ..verified })),
         Err(fault) if fault.is_accident() => Err(fault.into()),
         Err(_) => Ok(None),
     }
 }
 
-/// The showtime that a request is about, as far as its path says.
-async fn showtime_of(desk: &Desk, params: &RawPathParams) -> Result<Option<ShowtimeId>, Problem> {
-    for (name, value) in params {
-        match name {
-            "showtime" => return Ok(value.parse().ok()),
-            "ticket" => return Ok(value.parse().ok().map(|ticket: TicketId| ticket.showtime)),
-            "hold" => {
-                let Ok(hold) = value.parse::<HoldId>() else { return Ok(None) };
-                return Ok(desk.showtime_of_hold(hold).await?);
-            }
-            "order" => {
-                let Ok(order) = value.parse::<OrderId>() else { return Ok(None) };
-                return Ok(desk.showtime_of_order(order).await?);
-            }
-            _ => {}
-        }
+/// What a request is about, as far as its path says. A ticket stands after its showtime.
+fn thing_of(params: &RawPathParams) -> Option<Thing> {
+    let thing = |(name, value): (&str, &str)| match name {
+        "showtime" => value.parse().ok().map(Thing::Showtime),
+        "ticket" => value.parse::<TicketId>().ok().map(Thing::Ticket),
+        "hold" => value.parse::<HoldId>().ok().map(Thing::Hold),
+        "order" => value.parse::<OrderId>().ok().map(Thing::Order),
+        _ => None,
+    };
+    params.iter().filter_map(thing).last()
+}
+
+/// The showtime of that.
+pub(crate) async fn showtime_of(desk: &Desk, params: &RawPathParams) -> Result<Option<ShowtimeId>, Fault> {
+    match thing_of(params) {
+        Some(Thing::Showtime(showtime) | Thing::Ticket(TicketId { showtime, .. })) => Ok(Some(showtime)),
+        Some(Thing::Hold(hold)) => desk.showtime_of_hold(hold).await,
+        Some(Thing::Order(order)) => desk.showtime_of_order(order).await,
+        None => Ok(None),
     }
-    Ok(None)
+}
+
+/// The caller under the id by which they have what the path names.
+pub(super) async fn acting(desk: &Desk, caller: Caller, params: &RawPathParams) -> Result<Caller, Problem> {
+    let thing = if matches!(caller.via, Via::Session(..)) { thing_of(params) } else { None };
+    let Some(thing) = thing else { return Ok(caller) };
+    Ok(Box::pin(desk.acting(caller, thing)).await?)
 }
 
 impl FromRequestParts<Arc<Desk>> for Caller {
@@ -147,7 +162,12 @@ impl FromRequestParts<Arc<Desk>> for Caller {
         let missing = || Problem::new(Code::TokenRequired, "this needs a token: Authorization: Bearer …");
         if parts.headers.contains_key(header::AUTHORIZATION) {
             let token = bearer(&parts.headers)?.ok_or_else(missing)?;
-            return Ok(desk.tokens.verify(token).await?.caller);
+            let caller = desk.identify(token, !parts.method.is_safe()).await?.caller;
+            if caller.via == Via::Token {
+                return Ok(caller);
+            }
+            let params = RawPathParams::from_request_parts(parts, desk).await;
+            return acting(desk, caller, &params.map_err(|error| Problem::malformed(error.body_text()))?).await;
         }
         let site = desk.site();
         let session = Session::read(&parts.headers, &site);
@@ -171,12 +191,12 @@ impl FromRequestParts<Arc<Desk>> for AnyOrganiser {
 
     async fn from_request_parts(parts: &mut Parts, desk: &Arc<Desk>) -> Result<Self, Problem> {
         if let Some((caller, _)) = organiser(desk, parts).await? {
-            return Ok(Self(Some(caller)));
+            return Ok(Self(Some(caller).filter(|caller| caller.may(Scope::Shows).is_ok())));
         }
         let has_token = parts.headers.contains_key(header::AUTHORIZATION);
         // A caller whose token is not valid sees what everybody sees.
         let caller = if has_token { Caller::from_request_parts(parts, desk).await.ok() } else { None };
-        Ok(Self(caller.filter(|caller| caller.organiser().is_ok())))
+        Ok(Self(caller.filter(|caller| caller.may(Scope::Shows).is_ok())))
     }
 }
 
@@ -186,15 +206,13 @@ pub(crate) async fn organiser(desk: &Desk, parts: &Parts) -> Result<Option<(Call
     let site = desk.site();
     let token = cookie(&parts.headers, ORGANISER, &site);
     let Some(token) = token.filter(|_| !parts.headers.contains_key(header::AUTHORIZATION)) else { return Ok(None) };
-    let Some(verified) = believed(desk, &token).await? else { return Ok(None) };
+    let Some(verified) = believed(desk, &token, !parts.method.is_safe()).await? else { return Ok(None) };
     if !parts.method.is_safe() {
         must_be_ours(&site, &parts.headers)?;
     }
     let is_old = desk.tokens.now_secs() >= verified.issued_at.saturating_add(RENEW_SECS);
-    let cookie = match (verified.caller.grant, verified.signed_in_at) {
-        (Grant::Access { role, organisation }, Some(signed_in_at)) if is_old => {
-            organiser_cookie(desk, verified.caller.user, role, organisation, signed_in_at).await?
-        }
+    let cookie = match verified.signed_in_at {
+        Some(signed_in_at) if is_old => organiser_cookie(desk, verified.caller, signed_in_at).await?,
         _ => None,
     };
     Ok(Some((verified.caller, cookie)))
@@ -203,9 +221,7 @@ pub(crate) async fn organiser(desk: &Desk, parts: &Parts) -> Result<Option<(Call
 /// The cookie of an organiser who signed in at that time, in seconds since 1970. `None` once that is too long ago.
 pub(crate) async fn organiser_cookie(
     desk: &Desk,
-    user: UserId,
-    role: Role,
-    organisation: Option<OrganisationId>,
+    caller: Caller,
     signed_in_at: u64,
 ) -> Result<Option<HeaderValue>, Problem> {
     let left = signed_in_at.saturating_add(SIGNED_IN_SECS_MAX).saturating_sub(desk.tokens.now_secs());
@@ -213,7 +229,7 @@ pub(crate) async fn organiser_cookie(
         return Ok(None);
     }
     let lives_secs = left.min(IDLE_SECS_MAX);
-    let token = desk.tokens.signed_in(lives_secs, user, role, organisation, signed_in_at).await?;
+    let token = desk.tokens.of_caller(caller, lives_secs, Some(signed_in_at)).await?;
     strict_cookie(ORGANISER, &token, lives_secs, &desk.site()).map(Some)
 }
 
@@ -223,7 +239,7 @@ pub(crate) fn no_organiser(site: &Site) -> Result<HeaderValue, Problem> {
 }
 
 /// The bearer token, if the header has one. More than one header is refused.
-fn bearer(headers: &HeaderMap) -> Result<Option<&str>, Problem> {
+pub(crate) fn bearer(headers: &HeaderMap) -> Result<Option<&str>, Problem> {
     let mut values = headers.get_all(header::AUTHORIZATION).iter();
     let value = values.next();
     if values.next().is_some() {
@@ -247,11 +263,24 @@ pub(crate) async fn guest_cookie(desk: &Desk, user: UserId) -> Result<HeaderValu
     set_cookie("session", &token, SESSION_SECS, &desk.site())
 }
 
-/// A new cookie for a guest, once half of the token's lifetime is over.
+/// The cookie of a buyer who has signed in, or for whom a shop vouches.
+pub(crate) async fn buyer_cookie(desk: &Desk, caller: Caller) -> Result<HeaderValue, Problem> {
+    let (caller, lives_secs) = (Caller { by_cookie: true, ..caller.off_duty() }, SESSION_LIFE.0 / 1_000);
+    set_cookie("session", &desk.tokens.of_caller(caller, lives_secs, None).await?, lives_secs, &desk.site())
+}
+
+/// A new cookie for a guest, once half of the token's lifetime is over, or its key signs no more.
 ///
 /// Everybody who came to the same sale a year ago comes to the next one with such a token, at the same moment. So until a
 /// tenth of its lifetime is left, it is renewed only while nobody waits for a signature.
 pub(crate) async fn renewed(desk: &Desk, own: &Verified) -> Result<Option<HeaderValue>, Problem> {
+    if own.has_former_key && !desk.heavy.is_busy() {
+        return match own.caller.via {
+            Via::Session(..) => buyer_cookie(desk, own.caller).await.map(Some),
+            _ if own.caller.is_guest => guest_cookie(desk, own.caller.user).await.map(Some),
+            _ => Ok(None),
+        };
+    }
     let lives = own.expires_at.saturating_sub(own.issued_at);
     let left = own.expires_at.saturating_sub(desk.tokens.now_secs());
     let is_guest = matches!(own.caller.grant, Grant::Access { role: Role::Guest, .. });

@@ -154,7 +154,7 @@ impl Visit {
         let cookie = session::guest_cookie(&self.desk, user).await?;
         self.keep(cookie);
         let grant = Grant::Access { role: Role::Guest, organisation: None };
-        let caller = Caller { user, grant, is_guest: true, staff: None, by_cookie: true };
+        let caller = Caller { by_cookie: true, ..Caller::plain(user, grant, true) };
         self.caller = Some(caller);
         Ok(caller)
     }

@@ -43,7 +43,7 @@ pub(super) async fn renew(State(desk): State<Arc<Desk>>, caller: Caller, _: NoBo
 /// `GET /.well-known/jwks.json`
 pub(super) async fn jwks(State(desk): State<Arc<Desk>>) -> Result<Response, Problem> {
     let ring = desk.tokens.ring().await?;
-    let body = Bytes::copy_from_slice(ring.jwks().as_bytes());
+    let body = Bytes::from(ring.jwks(desk.clock.now()));
     Ok(json_bytes(StatusCode::OK, body, HeaderValue::from_static("public, max-age=60")))
 }
 

@@ -82,8 +82,15 @@ mod tests {
 
     fn valid_from_1000_to_2000() -> Verified {
         let grant = Grant::Access { role: Role::Guest, organisation: None };
-        let caller = Caller { user: UserId(7), grant, is_guest: true, staff: None, by_cookie: false };
-        Verified { caller, issued_at: 1_000, begins_at: 1_000, expires_at: 2_000, signed_in_at: None }
+        let caller = Caller::plain(UserId(7), grant, true);
+        Verified {
+            caller,
+            issued_at: 1_000,
+            begins_at: 1_000,
+            expires_at: 2_000,
+            signed_in_at: None,
+            has_former_key: false,
+        }
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! Who asks, and what their token lets them do.
 
 use crate::ground::fault::{Fault, no_such_ticket};
+use vestibule_api::rights::{Scope, Scopes};
 use vestibule_engine::{OrganisationId, Role, ShowtimeId, TicketId, TicketNumber, UserId};
 
 /// The sender of a request, as their token says.
@@ -14,6 +15,25 @@ pub(crate) struct Caller {
     pub(crate) staff: Option<Staff>,
     /// Whether the token came in a cookie, from one of our pages.
     pub(crate) by_cookie: bool,
+    /// What stands behind the token, and can end before it.
+    pub(crate) via: Via,
+    /// What they may do for their house.
+    pub(crate) scopes: Scopes,
+}
+
+/// What stands behind a token.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Via {
+    /// Nothing but its signature: those of guests, of tickets, and from `vestibule ctl`.
+    Token,
+    /// A session of an account. The caller's user may be a former self of it.
+    Session(UserId, u64),
+    /// An API key of the caller's house.
+    Key(u64),
+    /// The word of the shop of this house.
+    Shop(OrganisationId),
+    /// The link with this secret, by which an operator has signed in.
+    Link(u128),
 }
 
 /// What a valid token proves.
@@ -40,6 +60,40 @@ pub(crate) enum Staff {
 }
 
 impl Caller {
+    /// Somebody who works for no house, with nothing behind their token.
+    pub(crate) fn plain(user: UserId, grant: Grant, is_guest: bool) -> Self {
+        Self { user, grant, is_guest, staff: None, by_cookie: false, via: Via::Token, scopes: Scopes::default() }
+    }
+
+    /// Whether something is known of them that the gate of a sale may ask for.
+    pub(crate) fn has_credentials(&self) -> bool {
+        matches!(self.via, Via::Session(..) | Via::Shop(_))
+    }
+
+    /// Their account and its session.
+    pub(crate) fn session(&self) -> Result<(UserId, u64), Fault> {
+        let Via::Session(user, id) = self.via else {
+            return Err(Fault::WrongRole("this needs the access token of an account"));
+        };
+        Ok((user, id))
+    }
+
+    /// The same caller as one who does not work for a house.
+    pub(crate) fn off_duty(self) -> Self {
+        Self {
+            grant: Grant::Access { role: Role::Customer, organisation: None },
+            staff: None,
+            scopes: Scopes::default(),
+            ..self
+        }
+    }
+
+    /// Refuses anybody who may not do this for a house.
+    pub(crate) fn may(&self, scope: Scope) -> Result<Organiser, Fault> {
+        self.organiser()
+            .and_then(|organiser| if self.scopes.has(scope) { Ok(organiser) } else { Err(Fault::LacksScope(scope)) })
+    }
+
     /// Whether they work for this house.
     pub(crate) fn is_staff_of(&self, organisation: OrganisationId) -> bool {
         self.staff.is_some_and(|staff| staff == Staff::OfAll || staff == Staff::Of(organisation))
@@ -49,6 +103,9 @@ impl Caller {
     /// [`opens`](Self::opens) as well.
     pub(crate) fn buyer(&self) -> Result<UserId, Fault> {
         match self.grant {
+            _ if matches!(self.via, Via::Key(_)) => {
+                Err(Fault::WrongToken("an API key buys nothing: vouch for a buyer"))
+            }
             Grant::Access { .. } | Grant::Admission { .. } | Grant::Place { .. } => Ok(self.user),
             Grant::Ticket { .. } => Err(Fault::WrongToken("a ticket token only opens its ticket")),
         }
@@ -84,16 +141,16 @@ impl Caller {
     /// Refuses anybody but an operator.
     pub(crate) fn admin(&self) -> Result<(), Fault> {
         match self.grant {
-            Grant::Access { role: Role::Admin, .. } => Ok(()),
+            Grant::Access { role: Role::Admin, organisation: None } => Ok(()),
             _ => Err(Fault::WrongRole("this is only for operators")),
         }
     }
 
-    /// An organiser, with the organisation they act for; an admin may act for all.
+    /// An organiser, with the organisation they act for; an operator may act for all.
     pub(crate) fn organiser(&self) -> Result<Organiser, Fault> {
         match self.grant {
-            Grant::Access { role: Role::Admin, organisation } => {
-                Ok(Organiser { user: self.user, organisation, admin: true })
+            Grant::Access { role: Role::Admin, organisation: None } => {
+                Ok(Organiser { user: self.user, organisation: None, admin: true })
             }
             Grant::Access { role: Role::Organizer, organisation: Some(organisation) } => {
                 Ok(Organiser { user: self.user, organisation: Some(organisation), admin: false })

@@ -1,6 +1,6 @@
 //! What stands in a token.
 
-use super::caller::{Caller, Staff};
+use super::caller::{Caller, Staff, Via};
 use serde::{Deserialize, Serialize};
 
 /// The audience of access tokens.
@@ -48,11 +48,24 @@ pub(crate) struct Claims {
     pub(crate) ticket: Option<u64>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) position: Option<u64>,
+    /// The session, in hex.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) sid: Option<String>,
+    /// The API key, in hex.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) key: Option<String>,
+    /// The scopes of the key that were asked for.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) scope: Option<String>,
+    /// The house whose shop vouches.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) shop: Option<String>,
 }
 
-/// Prefix of the `jti` in tokens that are derived from theirs.
+/// Prefix of the `jti` in tokens that are derived from theirs. Those of members say nothing of their house: they would
+/// outlive the membership.
 pub(super) fn mark(caller: Caller) -> String {
-    match caller.staff {
+    match caller.staff.filter(|_| caller.via == Via::Token) {
         Some(Staff::Of(organisation)) => format!("{STAFF}{organisation}-"),
         Some(Staff::OfAll) => format!("{STAFF}-"),
         None => if caller.is_guest { GUEST } else { "" }.to_owned(),

@@ -72,11 +72,11 @@ impl KeyRing {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tokens::ring::make_keys;
+    use crate::tokens::ring::{make_keys, set_of};
 
     #[test]
     fn a_code_opens_its_channel_and_no_other() {
-        let (ring, other) = [7, 8].map(|now| KeyRing::new(&make_keys(Timestamp(now)).unwrap()).unwrap()).into();
+        let (ring, other) = [7, 8].map(|now| KeyRing::new(&set_of(make_keys(Timestamp(now)).unwrap())).unwrap()).into();
         let (showtime, until) = (ShowtimeId(7), Timestamp(1_795_165_200_000));
         for name in ["press", "Freunde des Hauses", "A-1", "ABCD", "клуб", "0"] {
             let code = ring.code(showtime, name, until).unwrap();

@@ -2,8 +2,8 @@
 
 use super::believed::Keys;
 use super::caller::{Caller, Grant};
-use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, SIGNED_IN, TICKET, mark};
-use super::ring::{KeyRing, make_keys};
+use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, TICKET, mark};
+use super::ring::{KeyRing, make_keys, set_of};
 use super::verify::{LIFE_SECS_MAX, TOKEN_LEN_MAX, Verified, believe, verify};
 use crate::ground::blocking::Heavy;
 use crate::ground::config::GatewayConfig;
@@ -11,39 +11,47 @@ use crate::ground::fault::{Fault, TokenFault};
 use crate::ground::flights::Flights;
 use parking_lot::RwLock;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_api::hex::hex;
 use vestibule_cluster::seams::{Clock, IdSource};
-use vestibule_cluster::{ClusterCalls, Consistency};
+use vestibule_cluster::{CallError, ClusterCalls, Consistency};
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryCommand, DirectoryQuery, KeyAlgorithm, OrganisationId, Outcome, PutTokenKeys, RequestId,
-    Role, Rules, ShowtimeId, TicketId, TicketNumber, Timestamp, UserId,
+    DirectoryAnswer, DirectoryCommand, DirectoryQuery, GroupId, KeyAlgorithm, KeySet, OrganisationId, Outcome,
+    PutTokenKeys, RequestId, Role, Rules, ShowtimeId, StaffAnswer, StaffCommand, StaffQuery, TicketId, TicketNumber,
+    Timestamp, UserId,
 };
 
 /// How long a ticket token is valid after the beginning of the show, in seconds.
 const AFTER_SHOW_SECS: u64 = 24 * 60 * 60;
 /// Keys older than this are refreshed in the background.
-const KEYS_AGE_MAX: Duration = Duration::from_secs(60);
-/// The same while cookies have to be signed with RSA: a new cluster reaches its level within seconds.
-const SLOW_KEYS_AGE_MAX: Duration = Duration::from_secs(5);
-/// An unknown `kid` causes a refresh of the keys at most this often.
-const RELOAD_PAUSE: Duration = Duration::from_secs(2);
+const KEYS_AGE_MAX: Duration = Duration::from_secs(3);
+/// With keys older than this, whoever is more than a guest waits for the refresh, though not for long.
+const STALE_AFTER: Duration = Duration::from_secs(4);
+const STALE_PATIENCE: Duration = Duration::from_millis(500);
+/// A refresh that fails is logged once the keys are this old.
+const COMPLAIN_AFTER: Duration = Duration::from_secs(60);
+/// An unknown `kid` or issuer causes a refresh of the keys at most this often.
+const RELOAD_PAUSE: Duration = Duration::from_millis(100);
+/// From this level on all gateways accept the issuers that the directory lists.
+const ISSUERS_LEVEL: u32 = 3;
 
 /// Issues and checks tokens with the keys that all gateways share through the directory.
 pub(crate) struct Tokens {
-    cluster: ClusterCalls,
-    clock: Arc<dyn Clock>,
-    ids: Arc<dyn IdSource>,
+    pub(super) cluster: ClusterCalls,
+    pub(super) clock: Arc<dyn Clock>,
+    pub(super) ids: Arc<dyn IdSource>,
     config: Arc<GatewayConfig>,
+    /// The public address, which tokens name as their issuer once the directory has it.
+    address: RwLock<Option<String>>,
     known: RwLock<Option<LoadedKeys>>,
-    /// By when the keys were loaded that are out of date.
-    loading: Flights<Option<Instant>, Arc<Keys>>,
+    /// By when the keys were loaded that are out of date, and whether the leader is asked.
+    loading: Flights<(Option<Instant>, bool), Arc<Keys>>,
     refreshing: AtomicBool,
-    /// Whether every gateway accepts a cookie that is signed with Ed25519.
-    has_quick_cookies: AtomicBool,
-    heavy: Heavy,
+    /// That of the directory, as far as it is known. It says what every gateway accepts.
+    level: AtomicU32,
+    pub(super) heavy: Heavy,
 }
 
 /// What a place token opens. The desk decides who may have one.
@@ -80,7 +88,8 @@ impl Tokens {
             known: RwLock::new(None),
             loading: Flights::default(),
             refreshing: AtomicBool::new(false),
-            has_quick_cookies: AtomicBool::new(false),
+            level: AtomicU32::new(1),
+            address: RwLock::default(),
             heavy,
         }
     }
@@ -91,13 +100,14 @@ impl Tokens {
         let Some(known) = known else {
             return self.load(None).await;
         };
-        let age_max = if self.has_quick_cookies.load(Ordering::Relaxed) { KEYS_AGE_MAX } else { SLOW_KEYS_AGE_MAX };
-        if known.loaded_at.elapsed() > age_max && !self.refreshing.swap(true, Ordering::AcqRel) {
+        if known.loaded_at.elapsed() > KEYS_AGE_MAX && !self.refreshing.swap(true, Ordering::AcqRel) {
             let tokens = Arc::clone(self);
             tokio::spawn(async move {
                 if let Err(fault) = tokens.load(Some(known.loaded_at)).await {
-                    tracing::warn!(code = %fault.code(), "the token keys cannot be refreshed");
-                    tokio::time::sleep(RELOAD_PAUSE).await;
+                    if known.loaded_at.elapsed() > COMPLAIN_AFTER {
+                        tracing::warn!(code = %fault.code(), "the token keys cannot be refreshed");
+                    }
+                    tokio::time::sleep(KEYS_AGE_MAX).await;
                 }
                 tokens.refreshing.store(false, Ordering::Release);
             });
@@ -107,77 +117,109 @@ impl Tokens {
 
     /// Loads the keys from the directory, unless another task has done so since `seen`.
     async fn load(self: &Arc<Self>, seen: Option<Instant>) -> Result<Arc<Keys>, Fault> {
-        let tokens = Arc::clone(self);
-        self.loading.join(seen, || async move { tokens.read(seen).await }).await
+        self.load_as(seen, Consistency::AppliedMin(0)).await
     }
 
-    async fn read(&self, seen: Option<Instant>) -> Result<Arc<Keys>, Fault> {
-        if let Some(known) = self.known.read().clone()
-            && seen != Some(known.loaded_at)
-        {
-            return Ok(known.ring);
-        }
-        let mut keys = Vec::new();
-        for consistency in [Consistency::AppliedMin(0), Consistency::Linearizable] {
-            if let DirectoryAnswer::TokenKeys { keys: found, .. } =
-                self.cluster.ask_directory(&DirectoryQuery::TokenKeys, consistency).await?
-            {
-                keys = found;
-            }
-            if !keys.is_empty() {
-                break;
-            }
-        }
-        if keys.is_empty() {
-            keys = match &self.config.first_token_keys {
-                Some(keys) => keys.clone(),
-                None => {
-                    let now = self.clock.now();
-                    self.heavy.run(move || make_keys(now)).await?.map_err(Fault::internal)?
+    async fn load_as(self: &Arc<Self>, seen: Option<Instant>, consistency: Consistency) -> Result<Arc<Keys>, Fault> {
+        let (tokens, flight) = (Arc::clone(self), (seen, consistency == Consistency::Linearizable));
+        self.loading.join(flight, || async move { tokens.read(seen, consistency).await }).await
+    }
+
+    /// Loads the keys as they are now.
+    pub(crate) async fn reload(self: &Arc<Self>) -> Result<Arc<Keys>, Fault> {
+        let seen = self.known.read().as_ref().map(|known| known.loaded_at);
+        self.load_as(seen, Consistency::Linearizable).await
+    }
+
+    pub(super) async fn stored(&self, consistency: Consistency) -> Result<KeySet, Fault> {
+        match self.cluster.ask_staff(StaffQuery::Keys, consistency).await {
+            Ok(StaffAnswer::Keys(set)) => Ok(*set),
+            Ok(_) | Err(CallError::Upgrading) => {
+                match self.cluster.ask_directory(&DirectoryQuery::TokenKeys, consistency).await? {
+                    DirectoryAnswer::TokenKeys { keys, .. } => Ok(set_of(keys)),
+                    _ => Ok(KeySet::default()),
                 }
-            };
-            let command = DirectoryCommand::PutTokenKeys(PutTokenKeys { keys });
-            let applied = self.cluster.directory(RequestId(self.ids.draw()), command).await?;
-            keys = match applied.outcome()? {
-                Outcome::TokenKeys { keys, .. } => keys,
-                other => return Err(Fault::internal(format!("installing token keys gave {other:?}"))),
-            };
+            }
+            Err(error) => Err(error.into()),
         }
-        // A level is never lowered. Without an answer, cookies are signed as before.
-        if !self.has_quick_cookies.load(Ordering::Relaxed)
+    }
+
+    async fn read(&self, seen: Option<Instant>, consistency: Consistency) -> Result<Arc<Keys>, Fault> {
+        let known = self.known.read().clone();
+        if let Some(known) =
+            known.as_ref().filter(|known| seen != Some(known.loaded_at) && consistency != Consistency::Linearizable)
+        {
+            return Ok(Arc::clone(&known.ring));
+        }
+        let mut set = self.stored(consistency).await?;
+        // A replica that lags must not bring back a key that was retired.
+        let size = |set: &KeySet| (set.version, !set.operators.is_empty(), set.issuers.len());
+        if set.keys.is_empty() || known.as_ref().is_some_and(|known| size(&set) < size(&known.ring.set)) {
+            set = self.stored(Consistency::Linearizable).await?;
+        }
+        if set.keys.is_empty() {
+            set = self.install().await?;
+        }
+        // A level is never lowered. Without an answer, tokens are made as before.
+        if self.level.load(Ordering::Relaxed) < ISSUERS_LEVEL
             && let Ok(Some(level)) = self.cluster.level().await
         {
-            self.has_quick_cookies.store(Rules::at(level).signs_cookies_with_ed25519, Ordering::Relaxed);
+            self.level.fetch_max(level, Ordering::Relaxed);
         }
-        let known = self.known.read().as_ref().map(|known| Arc::clone(&known.ring));
-        let ring = match known.filter(|ring| ring.is_of(&keys)) {
-            Some(ring) => ring,
-            None => Arc::new(KeyRing::new(&keys).map_err(Fault::internal)?.into()),
+        let address = self.address.read().clone().filter(|address| !set.issuers.contains(address));
+        if let Some(address) =
+            address.filter(|_| self.level.load(Ordering::Relaxed) >= ISSUERS_LEVEL && set.issuers.len() < 64)
+            && self.cluster.staff(RequestId(self.ids.draw()), StaffCommand::NoteIssuer(address.clone())).await.is_ok()
+        {
+            set.issuers.push(address);
+        }
+        let ring = match known.filter(|known| known.ring.set == set) {
+            Some(known) => known.ring,
+            None => Arc::new(KeyRing::new(&set).map_err(Fault::internal)?.into()),
         };
         *self.known.write() = Some(LoadedKeys { ring: Arc::clone(&ring), loaded_at: Instant::now() });
         Ok(ring)
     }
 
-    /// Checks a token: says who sends it, and until when it is valid.
+    /// Installs the first keys, unless another gateway has been faster.
+    async fn install(&self) -> Result<KeySet, Fault> {
+        let now = self.clock.now();
+        let keys = match &self.config.first_token_keys {
+            Some(keys) => keys.clone(),
+            None => self.heavy.run(move || make_keys(now)).await?.map_err(Fault::internal)?,
+        };
+        let command = DirectoryCommand::PutTokenKeys(PutTokenKeys { keys });
+        match self.cluster.directory(RequestId(self.ids.draw()), command).await?.outcome()? {
+            Outcome::TokenKeys { keys, version } => {
+                let mut set = set_of(keys);
+                set.version = version;
+                Ok(set)
+            }
+            other => Err(Fault::internal(format!("installing token keys gave {other:?}"))),
+        }
+    }
+
+    /// Checks a token: says who sends it, and until when it is valid. Whether what stands behind it has ended, the desk checks.
     pub(crate) async fn verify(self: &Arc<Self>, token: &str) -> Result<Verified, Fault> {
         let ring = self.ring().await?;
-        let fault = match self.check(&ring, token) {
-            Ok(verified) => return Ok(verified),
-            Err(fault) => fault,
-        };
-        if fault == TokenFault::Expired {
-            return self.outlived(&ring, token).await?.ok_or(fault.into());
+        let checked = self.check(&ring, token);
+        if checked.is_ok_and(|verified| verified.caller.is_guest) {
+            return Ok(checked?);
         }
-        // Another gateway may have installed a key since.
-        let known = self.known.read().clone();
-        if fault == TokenFault::UnknownKey
-            && let Some(known) = known
-            && known.loaded_at.elapsed() > RELOAD_PAUSE
-        {
-            let ring = self.load(Some(known.loaded_at)).await?;
-            return self.check(&ring, token).map_err(Fault::from);
+        let Some(loaded_at) = self.known.read().as_ref().map(|known| known.loaded_at) else { return Ok(checked?) };
+        match checked {
+            Ok(_) if loaded_at.elapsed() > STALE_AFTER && !self.cluster.is_silent(GroupId::DIRECTORY) => {
+                let fresh = tokio::time::timeout(STALE_PATIENCE, self.load(Some(loaded_at))).await;
+                Ok(self.check(&fresh.ok().and_then(Result::ok).unwrap_or(ring), token)?)
+            }
+            Err(TokenFault::Expired) => self.outlived(&ring, token).await?.ok_or(TokenFault::Expired.into()),
+            // Another gateway may know more. To refuse a cookie would cost a guest their place.
+            Err(TokenFault::UnknownKey | TokenFault::UnknownIssuer) => {
+                tokio::time::sleep_until(loaded_at + RELOAD_PAUSE).await;
+                Ok(self.check(&*self.load_as(Some(loaded_at), Consistency::Linearizable).await?, token)?)
+            }
+            checked => Ok(checked?),
         }
-        Err(fault.into())
     }
 
     /// A token that has expired with its show, if that show was moved and is not over yet.
@@ -218,6 +260,8 @@ impl Tokens {
         role: Role,
         organisation: Option<OrganisationId>,
     ) -> Result<(String, u64), Fault> {
+        // The claims name the issuer that the keys know.
+        self.ring().await?;
         let lives_secs = self.config.access_ttl.as_secs();
         Ok((self.sign_access(self.access_claims(lives_secs, user, role, organisation)).await?, lives_secs))
     }
@@ -226,7 +270,7 @@ impl Tokens {
     /// RS256 in all others.
     pub(crate) async fn guest_cookie(self: &Arc<Self>, lives_secs: u64, user: UserId) -> Result<String, Fault> {
         let (ring, claims) = (self.ring().await?, self.access_claims(lives_secs, user, Role::Guest, None));
-        if self.has_quick_cookies.load(Ordering::Relaxed) {
+        if self.rules().signs_cookies_with_ed25519 {
             self.sign_quickly(&ring, &claims)
         } else {
             self.sign_access(claims).await
@@ -234,16 +278,21 @@ impl Tokens {
     }
 
     /// Signs with Ed25519. The token is remembered, since it usually comes back with the next request.
-    fn sign_quickly(&self, ring: &Keys, claims: &Claims) -> Result<String, Fault> {
+    pub(super) fn sign_quickly(&self, ring: &Keys, claims: &Claims) -> Result<String, Fault> {
         let token = ring.sign_ticket(claims).map_err(Fault::internal)?;
-        let GatewayConfig { issuer, token_leeway, .. } = &*self.config;
-        if let Ok(verified) = believe(claims, KeyAlgorithm::Ed25519, issuer, self.clock.now(), *token_leeway) {
+        if let Ok(verified) = believe(claims, KeyAlgorithm::Ed25519, self.clock.now(), self.config.token_leeway) {
             ring.believed.put(&token, verified);
         }
         Ok(token)
     }
 
-    fn access_claims(&self, lives_secs: u64, user: UserId, role: Role, organisation: Option<OrganisationId>) -> Claims {
+    pub(super) fn access_claims(
+        &self,
+        lives_secs: u64,
+        user: UserId,
+        role: Role,
+        organisation: Option<OrganisationId>,
+    ) -> Claims {
         let mark = if role == Role::Guest { GUEST } else { "" };
         let mut claims = self.claims(ACCESS, user, mark, self.now_secs().saturating_add(lives_secs));
         claims.role = Some(role.as_str().to_owned());
@@ -251,23 +300,12 @@ impl Tokens {
         claims
     }
 
-    async fn sign_access(self: &Arc<Self>, claims: Claims) -> Result<String, Fault> {
+    pub(super) async fn sign_access(
+        self: &Arc<Self>,
+        claims: impl serde::Serialize + Send + 'static,
+    ) -> Result<String, Fault> {
         let ring = self.ring().await?;
         self.heavy.run(move || ring.sign_access(&claims)).await?.map_err(Fault::internal)
-    }
-
-    /// An access token for somebody who signed in by a link at that time, in seconds since 1970.
-    pub(crate) async fn signed_in(
-        self: &Arc<Self>,
-        lives_secs: u64,
-        user: UserId,
-        role: Role,
-        organisation: Option<OrganisationId>,
-        signed_in_at: u64,
-    ) -> Result<String, Fault> {
-        let mut claims = self.access_claims(lives_secs, user, role, organisation);
-        claims.jti = format!("{SIGNED_IN}{signed_in_at}-{}", claims.jti);
-        self.sign_access(claims).await
     }
 
     /// A token that proves whose ticket it is. It is valid until the show is over.
@@ -356,7 +394,7 @@ impl Tokens {
     fn claims(&self, audience: &str, user: UserId, mark: &str, exp: u64) -> Claims {
         let now = self.now_secs();
         Claims {
-            iss: self.config.issuer.clone(),
+            iss: self.issuer(),
             aud: audience.to_owned(),
             sub: user.to_string(),
             exp,
@@ -368,7 +406,28 @@ impl Tokens {
             showtime: None,
             ticket: None,
             position: None,
+            sid: None,
+            key: None,
+            scope: None,
+            shop: None,
         }
+    }
+
+    /// The name of the issuer in new tokens.
+    pub(crate) fn issuer(&self) -> String {
+        let is_known = |address: &&String| {
+            self.known.read().as_ref().is_some_and(|known| known.ring.set.issuers.contains(address))
+        };
+        self.address.read().as_ref().filter(is_known).unwrap_or(&self.config.issuer).clone()
+    }
+
+    /// Sets the public address. It becomes the issuer, unless another than the usual one is configured.
+    pub(crate) fn set_address(&self, origin: &str) {
+        *self.address.write() = (self.config.issuer == GatewayConfig::default().issuer).then(|| origin.to_owned());
+    }
+
+    fn rules(&self) -> Rules {
+        Rules::at(self.level.load(Ordering::Relaxed))
     }
 
     pub(crate) fn now_secs(&self) -> u64 {

@@ -9,7 +9,7 @@
 //! | admission | `vestibule:admission` | EdDSA     | this ticket was admitted, until `exp` |
 //! | place     | `vestibule:place`     | EdDSA     | a place on another device: it opens place, holds and orders of one showtime |
 //!
-//! The cookie of a guest has an access token too, signed with EdDSA: a crowd needs them all at once.
+//! The cookie of a buyer has an access token too, signed with EdDSA: a crowd needs them all at once.
 //!
 //! There are also codes that open a channel (`vestibule:channel`). They are short, since people type them.
 //!
@@ -17,17 +17,19 @@
 //!
 //! `caller`: who asks, and what they may do. `claims`: what stands in a token. `ring`: the keys. `verify`: checks a token.
 //! `believed`: those that were checked before.
-//! `issuer`: loads the keys, and makes tokens. `place_codes`: short links to a place in a queue.
+//! `issuer`: loads the keys, and makes tokens. `people`: those of accounts, programs and operators.
+//! `place_codes`: short links to a place in a queue.
 
 mod believed;
 mod caller;
 mod claims;
 mod codes;
 mod issuer;
+mod people;
 mod place_codes;
 mod ring;
 mod verify;
 
-pub(crate) use caller::{Caller, Grant, Organiser};
+pub(crate) use caller::{Caller, Grant, Organiser, Staff, Via};
 pub(crate) use issuer::{PlaceGrant, Tokens};
 pub(crate) use verify::Verified;

@@ -54,15 +54,16 @@ impl KeyRing {
     pub(crate) fn place_of(&self, code: &str) -> Option<(PlaceGrant, Timestamp)> {
         let bytes = BASE64_URL_SAFE_NO_PAD.decode(code).ok()?;
         let (mut facts, given) = bytes.split_last_chunk::<SEAL_LEN>()?;
-        self.codes.iter().find(|key| verify_slices_are_equal(&seal(key, facts), given).is_ok())?;
-        let user = UserId(u128::from_be_bytes(next(&mut facts)?));
+        let key = self.codes.iter().position(|key| verify_slices_are_equal(&seal(key, facts), given).is_ok())?;
+        // Whoever has an account signs in instead: a former key may be in other hands.
+        let user = Some(UserId(u128::from_be_bytes(next(&mut facts)?)))
+            .filter(|user| key < self.codes_in_force || user.home().is_none())?;
         let is_guest = next(&mut facts)? != [0];
         let showtime = ShowtimeId(u64::from_be_bytes(next(&mut facts)?));
         let number = TicketNumber(u32::from_be_bytes(next(&mut facts)?).into());
         let position = u64::from_be_bytes(next(&mut facts)?);
         let until = Timestamp(u64::from(u32::from_be_bytes(next(&mut facts)?)) * MINUTE);
-        let owner =
-            Caller { user, grant: Grant::Place { showtime, position }, is_guest, staff: None, by_cookie: false };
+        let owner = Caller::plain(user, Grant::Place { showtime, position }, is_guest);
         let ticket = TicketId { showtime, number };
         Some((PlaceGrant { owner, ticket, position, starts_at: Timestamp::default() }, until))
     }

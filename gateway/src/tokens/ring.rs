@@ -8,12 +8,13 @@ use aws_lc_rs::signature::{Ed25519KeyPair, KeyPair, RSA_PKCS1_SHA256, RsaKeyPair
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use jsonwebtoken::{Algorithm, DecodingKey};
+use serde::Serialize;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use vestibule_api::hex::hex;
-use vestibule_engine::{KeyAlgorithm, Timestamp, TokenKey};
+use vestibule_engine::{KeyAlgorithm, KeySet, OperatorKey, Timestamp, TokenKey};
 
 /// Keys could not be made or read.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -39,6 +40,33 @@ pub(crate) fn make_keys(now: Timestamp) -> Result<Vec<TokenKey>, KeyError> {
     ])
 }
 
+/// A fresh key for operators, in both halves. It takes as long.
+pub(crate) fn make_operator_key(now: Timestamp) -> Result<(TokenKey, OperatorKey), KeyError> {
+    let mut key = make_keys(now)?.swap_remove(0);
+    key.kid = key.kid.replace("rs-", "op-");
+    let pair = RsaKeyPair::from_pkcs8(&key.der).map_err(|error| KeyError(error.to_string()))?;
+    let RsaPublicKeyComponents { n: modulus, e: exponent } = RsaPublicKeyComponents::<Vec<u8>>::from(pair.public_key());
+    let public = OperatorKey { kid: key.kid.clone(), modulus, exponent, trusted_until: None };
+    Ok((key, public))
+}
+
+/// Signs with the private key for operators.
+pub(super) fn sign_as_operator(key: &TokenKey, claims: &Claims) -> Result<String, KeyError> {
+    let pair = RsaKeyPair::from_pkcs8(&key.der).map_err(|error| KeyError(error.to_string()))?;
+    SigningKey::new(pair, key, "RS256").sign(claims)
+}
+
+/// Keys that have never turned.
+pub(super) fn set_of(keys: Vec<TokenKey>) -> KeySet {
+    let mut set = KeySet::default();
+    set.keys = keys;
+    set
+}
+
+fn rsa_jwk(modulus: &[u8], exponent: &[u8]) -> Value {
+    json!({"kty": "RSA", "alg": "RS256", "n": BASE64_URL_SAFE_NO_PAD.encode(modulus), "e": BASE64_URL_SAFE_NO_PAD.encode(exponent)})
+}
+
 /// The key for codes, derived from a token key.
 fn key_of(key: &TokenKey) -> hmac::Key {
     let own = hmac::sign(&hmac::Key::new(HMAC_SHA256, &key.der), CHANNEL.as_bytes());
@@ -52,15 +80,20 @@ pub(crate) struct KeyRing {
     ed: SigningKey<Ed25519KeyPair>,
     /// For codes that open a channel, the newest first.
     pub(super) codes: Vec<hmac::Key>,
-    jwks: String,
+    /// How many of those are not of former keys.
+    pub(super) codes_in_force: usize,
     /// What it was made from.
-    keys: Vec<TokenKey>,
+    pub(super) set: KeySet,
 }
 
 /// The key that checks tokens with one `kid`. It has exactly one algorithm.
 pub(crate) struct PublicKey {
     pub(crate) algorithm: KeyAlgorithm,
     pub(crate) key: DecodingKey,
+    /// Set if it signs no more.
+    pub(super) trusted_until: Option<Timestamp>,
+    pub(super) is_for_operators: bool,
+    jwk: Value,
 }
 
 impl PublicKey {
@@ -87,7 +120,7 @@ impl<K> SigningKey<K> {
         Self { pair, created_at: key.created_at, head }
     }
 
-    fn message(&self, claims: &Claims) -> Result<String, KeyError> {
+    fn message(&self, claims: &impl Serialize) -> Result<String, KeyError> {
         let claims = serde_json::to_vec(claims).map_err(|error| KeyError(error.to_string()))?;
         let mut message = String::with_capacity(self.head.len() + claims.len() * 4 / 3 + 352);
         message.push_str(&self.head);
@@ -96,28 +129,38 @@ impl<K> SigningKey<K> {
     }
 }
 
+impl SigningKey<RsaKeyPair> {
+    fn sign(&self, claims: &impl Serialize) -> Result<String, KeyError> {
+        let (mut message, mut signature) = (self.message(claims)?, vec![0; self.pair.public_modulus_len()]);
+        let random = aws_lc_rs::rand::SystemRandom::new();
+        self.pair
+            .sign(&RSA_PKCS1_SHA256, &random, message.as_bytes(), &mut signature)
+            .map_err(|error| KeyError(error.to_string()))?;
+        message.push('.');
+        BASE64_URL_SAFE_NO_PAD.encode_string(&signature, &mut message);
+        Ok(message)
+    }
+}
+
 impl KeyRing {
-    /// Reads keys. There must be one of each algorithm; the newest signs, all are accepted.
-    pub(crate) fn new(keys: &[TokenKey]) -> Result<Self, KeyError> {
+    /// Reads keys. There must be one of each algorithm; the newest signs.
+    pub(crate) fn new(set: &KeySet) -> Result<Self, KeyError> {
         let mut public = BTreeMap::new();
         let (mut rsa, mut ed) = (None::<SigningKey<RsaKeyPair>>, None::<SigningKey<Ed25519KeyPair>>);
-        let mut jwks = Vec::new();
-        let mut codes: Vec<&TokenKey> = keys.iter().filter(|key| key.algorithm == KeyAlgorithm::Ed25519).collect();
+        let mut codes: Vec<&TokenKey> = set.keys.iter().filter(|key| key.algorithm == KeyAlgorithm::Ed25519).collect();
         codes.sort_by_key(|key| Reverse(key.created_at));
-        for key in keys {
+        let (codes_in_force, former) = (codes.len(), set.former.iter().rev());
+        codes.extend(former.clone().map(|former| &former.key).filter(|key| key.algorithm == KeyAlgorithm::Ed25519));
+        let former = former.map(|former| (&former.key, Some(former.trusted_until)));
+        for (key, trusted_until) in former.chain(set.keys.iter().map(|key| (key, None))) {
             let unfit = |error: &dyn std::fmt::Display| KeyError(format!("key {} cannot be read: {error}", key.kid));
-            let (decoding, mut jwk) = match key.algorithm {
+            let (decoding, jwk) = match key.algorithm {
                 KeyAlgorithm::Rs256 => {
                     let pair = RsaKeyPair::from_pkcs8(&key.der).map_err(|error| unfit(&error))?;
                     let parts = RsaPublicKeyComponents::<Vec<u8>>::from(pair.public_key());
-                    let jwk = json!({
-                        "kty": "RSA",
-                        "alg": "RS256",
-                        "n": BASE64_URL_SAFE_NO_PAD.encode(&parts.n),
-                        "e": BASE64_URL_SAFE_NO_PAD.encode(&parts.e),
-                    });
+                    let jwk = rsa_jwk(&parts.n, &parts.e);
                     let signing = SigningKey::new(pair, key, "RS256");
-                    if rsa.as_ref().is_none_or(|old| old.created_at < signing.created_at) {
+                    if trusted_until.is_none() && rsa.as_ref().is_none_or(|old| old.created_at < signing.created_at) {
                         rsa = Some(signing);
                     }
                     (DecodingKey::from_rsa_raw_components(&parts.n, &parts.e), jwk)
@@ -132,18 +175,23 @@ impl KeyRing {
                         "x": BASE64_URL_SAFE_NO_PAD.encode(&point),
                     });
                     let signing = SigningKey::new(pair, key, "EdDSA");
-                    if ed.as_ref().is_none_or(|old| old.created_at < signing.created_at) {
+                    if trusted_until.is_none() && ed.as_ref().is_none_or(|old| old.created_at < signing.created_at) {
                         ed = Some(signing);
                     }
                     (DecodingKey::from_ed_der(&point), jwk)
                 }
             };
-            if let Value::Object(jwk) = &mut jwk {
-                jwk.insert("use".to_owned(), "sig".into());
-                jwk.insert("kid".to_owned(), key.kid.as_str().into());
-            }
-            jwks.push(jwk);
-            public.insert(key.kid.clone(), PublicKey { algorithm: key.algorithm, key: decoding });
+            public.insert(
+                key.kid.clone(),
+                PublicKey { algorithm: key.algorithm, key: decoding, trusted_until, is_for_operators: false, jwk },
+            );
+        }
+        for &OperatorKey { ref kid, ref modulus, ref exponent, trusted_until } in &set.operators {
+            let (key, jwk) = (DecodingKey::from_rsa_raw_components(modulus, exponent), rsa_jwk(modulus, exponent));
+            public.insert(
+                kid.clone(),
+                PublicKey { algorithm: KeyAlgorithm::Rs256, key, trusted_until, is_for_operators: true, jwk },
+            );
         }
         let missing = |name| KeyError(format!("there is no {name} key"));
         Ok(Self {
@@ -151,13 +199,9 @@ impl KeyRing {
             rsa: rsa.ok_or_else(|| missing("RS256"))?,
             ed: ed.ok_or_else(|| missing("Ed25519"))?,
             codes: codes.into_iter().map(key_of).collect(),
-            jwks: json!({"keys": jwks}).to_string(),
-            keys: keys.to_vec(),
+            codes_in_force,
+            set: set.clone(),
         })
-    }
-
-    pub(super) fn is_of(&self, keys: &[TokenKey]) -> bool {
-        self.keys == keys
     }
 
     /// The public key with this `kid`.
@@ -165,23 +209,23 @@ impl KeyRing {
         self.public.get(kid)
     }
 
-    /// All public keys as a JSON Web Key Set.
-    pub(crate) fn jwks(&self) -> &str {
-        &self.jwks
+    /// The public keys that are trusted now, as a JSON Web Key Set. Those that sign come first, in their stored order.
+    pub(crate) fn jwks(&self, now: Timestamp) -> String {
+        let KeySet { keys, former, operators, .. } = &self.set;
+        let kids = keys.iter().chain(former.iter().map(|former| &former.key)).map(|key| &key.kid);
+        let jwk = |kid: &String| {
+            let mut jwk =
+                self.public.get(kid).filter(|key| key.trusted_until.is_none_or(|until| now < until))?.jwk.clone();
+            (jwk["use"], jwk["kid"]) = ("sig".into(), kid.as_str().into());
+            Some(jwk)
+        };
+        json!({"keys": kids.chain(operators.iter().map(|key| &key.kid)).filter_map(jwk).collect::<Vec<_>>()})
+            .to_string()
     }
 
-    /// Signs the claims of an access token, RS256. Takes a quarter of a millisecond.
-    pub(crate) fn sign_access(&self, claims: &Claims) -> Result<String, KeyError> {
-        let mut message = self.rsa.message(claims)?;
-        let mut signature = vec![0; self.rsa.pair.public_modulus_len()];
-        let random = aws_lc_rs::rand::SystemRandom::new();
-        self.rsa
-            .pair
-            .sign(&RSA_PKCS1_SHA256, &random, message.as_bytes(), &mut signature)
-            .map_err(|error| KeyError(error.to_string()))?;
-        message.push('.');
-        BASE64_URL_SAFE_NO_PAD.encode_string(&signature, &mut message);
-        Ok(message)
+    /// Signs the claims of an access token or an ID token, RS256. Takes a quarter of a millisecond.
+    pub(crate) fn sign_access(&self, claims: &impl Serialize) -> Result<String, KeyError> {
+        self.rsa.sign(claims)
     }
 
     /// Signs the claims of any other token, EdDSA. Takes ten microseconds.

@@ -1,15 +1,16 @@
 //! The one place where tokens are checked.
 
-use super::caller::{Caller, Grant, Staff};
+use super::caller::{Caller, Grant, Staff, Via};
 use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, SIGNED_IN, STAFF, TICKET};
-use super::ring::KeyRing;
+use super::ring::{KeyRing, PublicKey};
 use crate::ground::fault::TokenFault;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use serde::Deserialize;
 use std::ops::Range;
 use std::time::Duration;
-use vestibule_engine::{KeyAlgorithm, Role, TicketNumber, Timestamp};
+use vestibule_api::rights::{Scope, Scopes};
+use vestibule_engine::{KeyAlgorithm, RETIRED_FOR, Rank, Role, TicketNumber, Timestamp};
 
 /// Longer tokens are refused, in bytes.
 pub(super) const TOKEN_LEN_MAX: usize = 4_096;
@@ -37,8 +38,10 @@ pub(crate) struct Verified {
     pub(crate) issued_at: u64,
     pub(crate) begins_at: u64,
     pub(crate) expires_at: u64,
-    /// When its owner signed in by a link, if they did.
+    /// When its owner signed in to work for a house or the cluster, if they did.
     pub(crate) signed_in_at: Option<u64>,
+    /// Whether its key signs no more, so that a cookie should be renewed.
+    pub(crate) has_former_key: bool,
 }
 
 impl Verified {
@@ -81,20 +84,47 @@ pub(crate) fn verify(
         Ok(false) | Err(_) => return Err(TokenFault::BadSignature),
     }
 
-    believe(&part(claims)?, key.algorithm, issuer, now, leeway)
+    let claims: Claims = part(claims)?;
+    if claims.iss != issuer && !ring.set.issuers.contains(&claims.iss) {
+        return Err(TokenFault::UnknownIssuer);
+    }
+    within_trust(believe(&claims, key.algorithm, now, leeway)?, key, ring, now)
+}
+
+/// Limits a token to what its key may vouch for. Whoever has had a gateway in their hands has all keys but those of operators.
+fn within_trust(
+    mut verified: Verified,
+    key: &PublicKey,
+    ring: &KeyRing,
+    now: Timestamp,
+) -> Result<Verified, TokenFault> {
+    let caller = &mut verified.caller;
+    let needs_own_key = caller.admin().is_ok() && caller.via == Via::Token;
+    if needs_own_key != key.is_for_operators && !ring.set.operators.is_empty() {
+        return Err(TokenFault::BadSignature);
+    }
+    let Some(until) = key.trusted_until else { return Ok(verified) };
+    verified.has_former_key = true;
+    // A guest has nothing but tokens to show that a place or an order is theirs. Others can sign in again.
+    let is_access = matches!(caller.grant, Grant::Access { role, .. } if role != Role::Guest);
+    let is_spared = !is_access && caller.user.home().is_none();
+    if is_spared {
+        caller.staff = None;
+    }
+    let ends_at = if is_spared { until + RETIRED_FOR } else { until };
+    if ends_at <= now {
+        return Err(TokenFault::RetiredKey);
+    }
+    Ok(Verified { expires_at: verified.expires_at.min(ends_at.0 / 1_000), ..verified })
 }
 
 /// Checks claims that were signed with a key of ours.
 pub(super) fn believe(
     claims: &Claims,
     algorithm: KeyAlgorithm,
-    issuer: &str,
     now: Timestamp,
     leeway: Duration,
 ) -> Result<Verified, TokenFault> {
-    if claims.iss != issuer {
-        return Err(TokenFault::WrongAudience);
-    }
     if claims.exp.saturating_sub(claims.iat) > LIFE_SECS_MAX || claims.jti.is_empty() {
         return Err(TokenFault::Malformed);
     }
@@ -102,7 +132,14 @@ pub(super) fn believe(
     check_time(begins_at..claims.exp, now, leeway)?;
     let caller = grant(claims, algorithm)?;
     let signed_in_at = claims.jti.strip_prefix(SIGNED_IN).and_then(|rest| rest.split('-').next()?.parse().ok());
-    Ok(Verified { caller, issued_at: claims.iat, begins_at, expires_at: claims.exp, signed_in_at })
+    Ok(Verified {
+        caller,
+        issued_at: claims.iat,
+        begins_at,
+        expires_at: claims.exp,
+        signed_in_at,
+        has_former_key: false,
+    })
 }
 
 fn check_time(life: Range<u64>, now: Timestamp, leeway: Duration) -> Result<(), TokenFault> {
@@ -124,15 +161,17 @@ fn grant(claims: &Claims, algorithm: KeyAlgorithm) -> Result<Caller, TokenFault>
         let plain = claims.role.is_none() && claims.org.is_none();
         plain.then_some((showtime, TicketNumber(claims.ticket?)))
     };
-    let is_of_guest = claims.role.as_deref() == Some(Role::Guest.as_str()) && claims.org.is_none();
+    let is_of_buyer = matches!(claims.role.as_deref(), Some("guest" | "customer")) && claims.org.is_none();
     let grant = match (claims.aud.as_str(), algorithm) {
-        (ACCESS, algorithm) if algorithm == KeyAlgorithm::Rs256 || is_of_guest => {
+        (ACCESS, algorithm) if algorithm == KeyAlgorithm::Rs256 || is_of_buyer => {
             let role = claims.role.as_deref().and_then(role_named).ok_or(TokenFault::Malformed)?;
             let organisation = claims.org.as_ref().map(|org| org.parse()).transpose();
             let organisation = organisation.map_err(|_| TokenFault::Malformed)?;
             if claims.showtime.is_some() || claims.ticket.is_some() || claims.position.is_some() {
                 return Err(TokenFault::Malformed);
             }
+            // The admin of a house is none of the cluster.
+            let role = if role == Role::Admin && organisation.is_some() { Role::Organizer } else { role };
             Grant::Access { role, organisation }
         }
         (TICKET, KeyAlgorithm::Ed25519) => {
@@ -151,13 +190,38 @@ fn grant(claims: &Claims, algorithm: KeyAlgorithm) -> Result<Caller, TokenFault>
         _ => return Err(TokenFault::WrongAudience),
     };
     let is_guest = claims.jti.starts_with(GUEST) || matches!(grant, Grant::Access { role: Role::Guest, .. });
+    let via = via(claims, user, grant).ok_or(TokenFault::Malformed)?;
+    let scopes = match (grant, via) {
+        (Grant::Access { role: Role::Organizer | Role::Admin, .. }, _) => Scopes::of(Rank::Admin),
+        (_, Via::Key(_)) => claims.scope.iter().flat_map(|names| names.split(' ')).filter_map(Scope::named).collect(),
+        _ => Scopes::default(),
+    };
     let staff = match grant {
+        // The directory says whether they are.
+        Grant::Access { role: Role::Staff, .. } if via != Via::Token => None,
         Grant::Access { role: Role::Admin, .. } => Some(Staff::OfAll),
         Grant::Access { role: Role::Organizer | Role::Staff, organisation } => organisation.map(Staff::Of),
         Grant::Access { .. } => None,
         Grant::Ticket { .. } | Grant::Admission { .. } | Grant::Place { .. } => staff(&claims.jti),
     };
-    Ok(Caller { user, grant, is_guest, staff, by_cookie: false })
+    Ok(Caller { user, grant, is_guest, staff, by_cookie: false, via, scopes })
+}
+
+/// What stands behind a token; `None` if its claims do not go together.
+fn via(claims: &Claims, user: vestibule_engine::UserId, grant: Grant) -> Option<Via> {
+    let Grant::Access { role, organisation } = grant else { return Some(Via::Token) };
+    Some(match (role, organisation, &claims.sid, &claims.key, &claims.shop) {
+        (Role::Customer, None, Some(id), None, None) | (Role::Staff, Some(_), Some(id), None, None) => {
+            Via::Session(user.home().map(|_| user)?, u64::from_str_radix(id, 16).ok()?)
+        }
+        // Nothing but a session opens an account.
+        _ if user.home().is_some() => return None,
+        (Role::Admin, None, Some(secret), None, None) => Via::Link(u128::from_str_radix(secret, 16).ok()?),
+        (Role::Staff, Some(_), None, Some(id), None) => Via::Key(u64::from_str_radix(id, 16).ok()?),
+        (Role::Customer, None, None, None, Some(house)) => Via::Shop(house.parse().ok()?),
+        (_, _, None, None, None) => Via::Token,
+        _ => return None,
+    })
 }
 
 fn role_named(name: &str) -> Option<Role> {

@@ -64,6 +64,8 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
     beside.spawn(async move { till.reconcile_payments().await });
     let ear = gateway.clone();
     beside.spawn(async move { ear.report_presence().await });
+    let desk = Arc::clone(&gateway.desk);
+    beside.spawn(async move { desk.keep_forgetting().await });
     beside.spawn(watch_clock(Arc::downgrade(&gateway.desk)));
     let permits = Arc::new(Semaphore::new(config.connections_max.min(Semaphore::MAX_PERMITS)));
     let mut builder = Builder::new(TokioExecutor::new());

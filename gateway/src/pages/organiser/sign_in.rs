@@ -1,7 +1,6 @@
 //! From a link to a session. Opening the link changes nothing, since programs open links too to show a preview. The
 //! button uses the link up, on all gateways.
 
-use crate::desk::SignedIn;
 use crate::ground::fault::Fault;
 use crate::http::problem::Problem;
 use crate::http::session;
@@ -11,7 +10,6 @@ use axum::extract::Path;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::Code;
-use vestibule_engine::Role;
 use vestibule_web::View;
 use vestibule_web::views::SignIn;
 
@@ -31,10 +29,10 @@ pub(crate) async fn explain(mut visit: Visit) -> Result<Response, Problem> {
 pub(crate) async fn take(Path(code): Path<String>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
     let desk = visit.desk.clone();
     match patiently(|| desk.sign_in(&code, &form.key)).await {
-        Ok(SignedIn { user, role, organisation }) => {
-            let cookie = session::organiser_cookie(&desk, user, role, organisation, desk.tokens.now_secs()).await?;
+        Ok(caller) => {
+            let cookie = session::organiser_cookie(&desk, caller, desk.tokens.now_secs()).await?;
             visit.keep(cookie.ok_or(Fault::SignInOver)?);
-            visit.go_on(if role == Role::Admin { "/cluster" } else { "/organiser" }, None, None)
+            visit.go_on(if caller.admin().is_ok() { "/cluster" } else { "/organiser" }, None, None)
         }
         Err(problem) if problem.code() == Code::NoSuchSignIn => {
             let view = View::SignIn(SignIn { code: None, over: true });

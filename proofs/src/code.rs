@@ -1,0 +1,55 @@
+//! The codes of authenticator apps (RFC 6238): six digits, every 30 seconds, by HMAC-SHA-1, which is all that every app knows.
+
+use aws_lc_rs::hmac;
+use data_encoding::BASE32_NOPAD;
+
+/// The code of a step.
+pub fn at(secret: &[u8; 20], step: u64) -> String {
+    let tag = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA1_FOR_LEGACY_USE_ONLY, secret), &step.to_be_bytes());
+    let from = usize::from(tag.as_ref()[19] & 15);
+    let number = tag.as_ref()[from..from + 4].iter().fold(0, |number, &byte| number << 8 | u32::from(byte));
+    format!("{:06}", (number & 0x7fff_ffff) % 1_000_000)
+}
+
+/// The step whose code was typed, if it is this one or a neighbour.
+pub fn step_of(secret: &[u8; 20], typed: &str, now_secs: u64) -> Option<u64> {
+    let (typed, now) = (typed.replace([' ', '-'], ""), now_secs / 30);
+    let is_it = |step: &u64| {
+        aws_lc_rs::constant_time::verify_slices_are_equal(at(secret, *step).as_bytes(), typed.as_bytes()).is_ok()
+    };
+    (now.saturating_sub(1)..=now + 1).rfind(is_it)
+}
+
+/// A secret as apps take it.
+pub fn write_secret(secret: &[u8; 20]) -> String {
+    BASE32_NOPAD.encode(secret)
+}
+
+/// The secret in such a text.
+pub fn read_secret(text: &str) -> Option<[u8; 20]> {
+    BASE32_NOPAD.decode(text.replace(' ', "").to_ascii_uppercase().as_bytes()).ok()?.try_into().ok()
+}
+
+/// What the QR code for an app says.
+pub fn address(secret: &str, site: &str, account: &str) -> String {
+    let [site, account] = [site, account]
+        .map(|it| form_urlencoded::byte_serialize(it.as_bytes()).collect::<String>().replace('+', "%20"));
+    format!("otpauth://totp/{site}:{account}?secret={secret}&issuer={site}")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_codes_are_those_of_the_standard() {
+        let secret = b"12345678901234567890";
+        for (secs, code) in [(59, "287082"), (1_111_111_109, "081804"), (20_000_000_000, "353 130")] {
+            assert_eq!(
+                [0, 30, 61].map(|late| step_of(secret, code, secs + late)),
+                [Some(secs / 30), Some(secs / 30), None]
+            );
+        }
+        assert_eq!(read_secret(&write_secret(secret).to_lowercase()), Some(*secret));
+    }
+}

@@ -1,0 +1,10 @@
+//! Checks what people show to prove who they are. It knows nothing of clusters, and takes time and randomness from its caller.
+//!
+//! [`password`]: which are good enough, and the pool that hashes them. [`code`]: those of authenticator apps. [`passkey`]:
+//! WebAuthn. [`provider`]: sign-in at other services. [`work`]: proof of work.
+
+pub mod code;
+pub mod passkey;
+pub mod password;
+pub mod provider;
+pub mod work;

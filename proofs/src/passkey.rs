@@ -1,0 +1,161 @@
+//! Passkeys, by sections 7.1 and 7.2 of WebAuthn. No attestation is asked for, and the device must have verified its user.
+//!
+//! The libraries for this need OpenSSL or the crate `rsa`, which `deny.toml` bans.
+
+use aws_lc_rs::signature::{self, RsaPublicKeyComponents, UnparsedPublicKey};
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use ciborium::Value;
+use serde::Deserialize;
+use sha2::{Digest, Sha256};
+
+/// The most bytes of any part of an answer.
+const LEN_MAX: usize = 16 << 10;
+/// The flags that the user was there, and was verified.
+const VERIFIED: u8 = 0b101;
+
+/// What a page has asked a browser for.
+#[derive(Debug, Clone, Copy)]
+pub struct Asked<'a> {
+    /// The origin of the page. Its host is the id of the relying party.
+    pub origin: &'a str,
+    /// In base64url.
+    pub challenge: &'a str,
+}
+
+/// A new passkey.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Made {
+    /// Its credential id.
+    pub id: Vec<u8>,
+    /// Its public key as COSE.
+    pub key: Vec<u8>,
+    /// How often it has signed.
+    pub count: u32,
+}
+
+enum Key {
+    Whole(&'static dyn signature::VerificationAlgorithm, Vec<u8>),
+    Rsa(RsaPublicKeyComponents<Vec<u8>>),
+}
+
+/// The bytes of a part of an answer.
+pub fn decode(text: &str) -> Option<Vec<u8>> {
+    BASE64_URL_SAFE_NO_PAD.decode(Some(text).filter(|text| text.len() <= LEN_MAX)?).ok()
+}
+
+fn cbor(bytes: &mut &[u8]) -> Option<Vec<(Value, Value)>> {
+    ciborium::de::from_reader_with_recursion_limit::<Value, _>(bytes, 8).ok()?.into_map().ok()
+}
+
+fn member(map: &[(Value, Value)], name: impl Into<Value>) -> Option<&Value> {
+    let name = name.into();
+    map.iter().find(|(other, _)| *other == name).map(|(_, value)| value)
+}
+
+impl Key {
+    /// Reads a key from the front of the bytes.
+    fn read(bytes: &mut &[u8]) -> Option<Self> {
+        let map = cbor(bytes)?;
+        let (number, part) = (
+            |at: i8| i64::try_from(member(&map, at)?.as_integer()?).ok(),
+            |at: i8| member(&map, at)?.as_bytes().cloned(),
+        );
+        Some(match (number(1)?, number(3)?, number(-1)) {
+            (2, -7, Some(1)) => {
+                Self::Whole(&signature::ECDSA_P256_SHA256_ASN1, [vec![4], part(-2)?, part(-3)?].concat())
+            }
+            (1, -8, Some(6)) => Self::Whole(&signature::ED25519, part(-2)?),
+            (3, -257, _) => Self::Rsa(RsaPublicKeyComponents { n: part(-1)?, e: part(-2)? }),
+            _ => return None,
+        })
+    }
+}
+
+impl Asked<'_> {
+    /// Checks the answer to `navigator.credentials.create`. Its parts are in base64url.
+    pub fn made(self, client_data: &str, attestation: &str) -> Option<Made> {
+        let attestation = cbor(&mut &*decode(attestation)?)?;
+        let data = member(&attestation, "authData")?.as_bytes()?;
+        let count = self.check("webauthn.create", &decode(client_data)?, data).filter(|_| data[32] & 0x40 != 0)?;
+        // The kind of the device comes first.
+        let (id_len, rest) = data.get(37 + 16..)?.split_first_chunk()?;
+        let (id, key) = rest.split_at_checked(u16::from_be_bytes(*id_len).into())?;
+        let mut extensions = key;
+        Key::read(&mut extensions)?;
+        Some(Made { id: id.to_vec(), key: key[..key.len() - extensions.len()].to_vec(), count })
+    }
+
+    /// Checks the answer to `navigator.credentials.get` against a stored key, and gives its count.
+    pub fn signed(self, mut key: &[u8], client_data: &str, data: &str, signed: &str) -> Option<u32> {
+        let (client_data, data, signed) = (decode(client_data)?, decode(data)?, decode(signed)?);
+        let count = self.check("webauthn.get", &client_data, &data)?;
+        let message = [&data[..], &Sha256::digest(&client_data)].concat();
+        let verified = match Key::read(&mut key)? {
+            Key::Whole(algorithm, key) => UnparsedPublicKey::new(algorithm, key).verify(&message, &signed),
+            Key::Rsa(key) => key.verify(&signature::RSA_PKCS1_2048_8192_SHA256, &message, &signed),
+        };
+        verified.ok().map(|()| count)
+    }
+
+    fn check(self, kind: &str, client_data: &[u8], data: &[u8]) -> Option<u32> {
+        #[derive(Deserialize)]
+        #[serde(rename_all = "camelCase")]
+        struct ClientData {
+            r#type: String,
+            challenge: String,
+            origin: String,
+            #[serde(default)]
+            cross_origin: bool,
+        }
+        let said: ClientData = serde_json::from_slice(client_data).ok()?;
+        let (origin, head) = (self.origin.parse::<http::Uri>().ok()?, data.first_chunk::<37>()?);
+        let is_ours = (&*said.r#type, &*said.challenge, &*said.origin, said.cross_origin)
+            == (kind, self.challenge, self.origin, false);
+        let is_good = is_ours && head[..32] == Sha256::digest(origin.host()?)[..] && head[32] & VERIFIED == VERIFIED;
+        head.last_chunk().filter(|_| is_good).map(|count| u32::from_be_bytes(*count))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use aws_lc_rs::signature::{Ed25519KeyPair, KeyPair};
+
+    #[test]
+    fn a_passkey_counts_only_for_our_page_and_challenge_and_a_verified_user() {
+        let (pair, text) = (Ed25519KeyPair::generate().unwrap(), |bytes: &[u8]| BASE64_URL_SAFE_NO_PAD.encode(bytes));
+        let key = [&[0xa4, 1, 1, 3, 0x27, 0x20, 6, 0x21, 0x58, 32], pair.public_key().as_ref()].concat();
+        let asked = Asked { origin: "https://tickets.example", challenge: "abc" };
+        let client = |kind: &str, challenge: &str, origin: &str| {
+            format!(r#"{{"type":"webauthn.{kind}","challenge":"{challenge}","origin":"{origin}"}}"#)
+        };
+        let data = |host: &str, flags: u8| [&Sha256::digest(host)[..], &[flags, 0, 0, 0, 9]].concat();
+
+        let whole = [&data("tickets.example", 0x45)[..], &[0; 16], &[0, 2, 7, 7], &key, &[0xa0]].concat();
+        let made = |len: usize| {
+            asked.made(
+                &text(client("create", "abc", asked.origin).as_bytes()),
+                &text(&[b"\xa1\x68authData\x58", &[len as u8][..], &whole[..len]].concat()),
+            )
+        };
+        assert_eq!(made(whole.len()), Some(Made { id: vec![7, 7], key: key.clone(), count: 9 }));
+        assert!((0..whole.len() - 1).all(|len| made(len).is_none()));
+
+        let signed = |client: String, data: Vec<u8>, added: &[u8]| {
+            let signature = pair.sign(&[&data[..], &Sha256::digest(&client), added].concat());
+            asked.signed(&key, &text(client.as_bytes()), &text(&data), &text(signature.as_ref()))
+        };
+        let (good, ours) = (|| client("get", "abc", asked.origin), || data("tickets.example", 5));
+        assert_eq!(signed(good(), ours(), b""), Some(9));
+        let refused = [
+            signed(good(), ours(), b"x"),
+            signed(good(), data("tickets.example", 1), b""),
+            signed(good(), data("other.example", 5), b""),
+            signed(client("create", "abc", asked.origin), ours(), b""),
+            signed(client("get", "abd", asked.origin), ours(), b""),
+            signed(client("get", "abc", "https://tickets.example.org"), ours(), b""),
+        ];
+        assert_eq!(refused, [None; 6]);
+    }
+}

@@ -1,0 +1,38 @@
+//! GitHub has no ID token: its API says whose the access token is.
+
+use super::{Failure, Identity, Provider};
+use serde::Deserialize;
+use vestibule_engine::AddressKey;
+
+pub(super) const URL: &str = "https://github.com";
+
+#[derive(Deserialize)]
+struct Token {
+    access_token: String,
+}
+
+/// The login can be changed, and taken by another. The id cannot.
+#[derive(Deserialize)]
+struct User {
+    id: u64,
+    login: String,
+    name: Option<String>,
+}
+
+#[derive(Deserialize)]
+struct Email {
+    email: String,
+    primary: bool,
+    verified: bool,
+}
+
+pub(super) async fn finish(provider: &Provider, grant: &[(&str, &str)]) -> Result<Identity, Failure> {
+    let (url, form) = (&provider.issuer, [grant, &provider.credentials()].concat());
+    let token: Token = provider.call(&format!("{url}/login/oauth/access_token"), None, &form).await?;
+    let api = if url == URL { "https://api.github.com".to_owned() } else { format!("{url}/api/v3") };
+    let bearer = || Some(format!("Bearer {}", token.access_token));
+    let user: User = provider.call(&format!("{api}/user"), bearer(), &[]).await?;
+    let emails: Vec<Email> = provider.call(&format!("{api}/user/emails?per_page=100"), bearer(), &[]).await?;
+    let email = emails.into_iter().find(|email| email.primary && email.verified).map(|email| email.email);
+    Ok(Identity { key: AddressKey::of_login(url, &user.id.to_string()), email, name: user.name.unwrap_or(user.login) })
+}

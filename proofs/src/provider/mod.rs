@@ -1,0 +1,170 @@
+//! Sign-in at other services by the code flow with PKCE: any issuer of OpenID Connect (`oidc`), and GitHub, which speaks plain
+//! OAuth 2 (`github`). `settings` reads their file.
+
+mod github;
+mod oidc;
+mod settings;
+
+pub use settings::{BadSettings, read};
+
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use http::{HeaderMap, HeaderValue, Method, header};
+use serde::de::DeserializeOwned;
+use sha2::{Digest, Sha256};
+use vestibule_engine::{AddressKey, OrganisationId};
+use vestibule_outbound::{Address, Outbound};
+
+/// A service at which people can sign in.
+pub struct Provider {
+    /// Its name in the settings and in paths.
+    pub name: String,
+    /// What its button says.
+    pub label: String,
+    /// If set, it signs in only the members of this house.
+    pub organisation: Option<OrganisationId>,
+    /// Whether it asks everybody for two factors.
+    pub has_two_factors: bool,
+    issuer: String,
+    client_id: String,
+    client_secret: String,
+    /// `None` for GitHub.
+    discovery: Option<oidc::Discovery>,
+    outbound: Outbound,
+}
+
+/// One attempt to sign in.
+#[derive(Debug, Clone, Copy)]
+pub struct Attempt<'a> {
+    /// Random, and known only to one browser and to us. `state`, `nonce` and the verifier of PKCE follow from it.
+    pub secret: &'a str,
+    /// Where the service sends the browser back.
+    pub redirect_uri: &'a str,
+}
+
+/// Somebody, as a service knows them.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Identity {
+    /// Issuer and subject.
+    pub key: AddressKey,
+    /// Their address, if the service has verified it.
+    pub email: Option<String>,
+    /// Their name; it may be empty.
+    pub name: String,
+}
+
+/// Why a sign-in has failed. The text is for the operator's log, and holds no secret.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("{0}")]
+pub struct Failure(String);
+
+fn fail(why: impl std::fmt::Display) -> Failure {
+    Failure(why.to_string())
+}
+
+/// The challenge of PKCE for a verifier.
+pub fn challenge_of(verifier: &str) -> String {
+    BASE64_URL_SAFE_NO_PAD.encode(Sha256::digest(verifier))
+}
+
+/// An address with more parameters.
+pub fn with_query(url: &str, pairs: &[(&str, &str)]) -> String {
+    format!("{url}{}{}", if url.contains('?') { '&' } else { '?' }, form(pairs))
+}
+
+fn form(pairs: &[(&str, &str)]) -> String {
+    form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish()
+}
+
+impl Attempt<'_> {
+    fn part(self, name: &str) -> String {
+        challenge_of(&format!("{name} {}", self.secret))
+    }
+}
+
+impl Provider {
+    /// Where to send the browser.
+    pub async fn begin(&self, attempt: Attempt<'_>) -> Result<String, Failure> {
+        let (endpoint, scope) = match &self.discovery {
+            Some(discovery) => {
+                (discovery.get(self, None).await?.authorization_endpoint.clone(), "openid email profile")
+            }
+            None => (format!("{}/login/oauth/authorize", self.issuer), "user:email"),
+        };
+        let pairs = [
+            ("response_type", "code"),
+            ("client_id", &self.client_id),
+            ("redirect_uri", attempt.redirect_uri),
+            ("scope", scope),
+            ("state", &attempt.part("state")),
+            ("nonce", &attempt.part("nonce")),
+            ("code_challenge", &challenge_of(&attempt.part("verifier"))),
+            ("code_challenge_method", "S256"),
+        ];
+        Ok(with_query(&endpoint, &pairs))
+    }
+
+    /// Who has come back with these `state`, `code` and `iss`.
+    pub async fn finish(
+        &self,
+        attempt: Attempt<'_>,
+        [state, code, iss]: [Option<&str>; 3],
+        now_secs: u64,
+    ) -> Result<Identity, Failure> {
+        let code = code
+            .filter(|_| state == Some(&attempt.part("state")))
+            .ok_or_else(|| fail("the answer is not for this browser"))?;
+        let verifier = attempt.part("verifier");
+        let grant = [
+            ("grant_type", "authorization_code"),
+            ("code", code),
+            ("redirect_uri", attempt.redirect_uri),
+            ("code_verifier", &verifier),
+        ];
+        match &self.discovery {
+            Some(discovery) => discovery.finish(self, &grant, iss, &attempt.part("nonce"), now_secs).await,
+            None => github::finish(self, &grant).await,
+        }
+    }
+
+    /// The client's id and secret, as parameters.
+    fn credentials(&self) -> [(&str, &str); 2] {
+        [("client_id", &self.client_id), ("client_secret", &self.client_secret)]
+    }
+
+    /// Gets JSON, or posts a form for it. Only the issuer's own origin may be on a private network: the other addresses come
+    /// from its answers, and not from the operator.
+    async fn call<T: DeserializeOwned>(
+        &self,
+        url: &str,
+        authorization: Option<String>,
+        posted: &[(&str, &str)],
+    ) -> Result<T, Failure> {
+        let origin =
+            |url: &str| url.parse::<http::Uri>().ok().map(|uri| (uri.scheme().cloned(), uri.authority().cloned()));
+        let address =
+            if origin(url) == origin(&self.issuer) { Address::of_operator(url) } else { Address::of_organiser(url) };
+        let mut headers = HeaderMap::new();
+        headers.insert(header::ACCEPT, HeaderValue::from_static("application/json"));
+        headers.insert(header::USER_AGENT, HeaderValue::from_static("vestibule"));
+        if let Some(value) = authorization {
+            headers.insert(header::AUTHORIZATION, value.parse().map_err(fail)?);
+        }
+        if !posted.is_empty() {
+            headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/x-www-form-urlencoded"));
+        }
+        let method = if posted.is_empty() { Method::GET } else { Method::POST };
+        let named = |why: &dyn std::fmt::Display| fail(format_args!("{url}: {why}"));
+        let answer =
+            self.outbound.send(method, &address.map_err(|why| named(&why))?, headers, form(posted).into()).await;
+        let answer = answer.map_err(|why| named(&why))?;
+        let body: serde_json::Value = serde_json::from_slice(&answer.body).unwrap_or_default();
+        // GitHub answers a wrong code with 200.
+        match body.get("error").and_then(|error| error.as_str()) {
+            None if answer.status == 200 => {
+                serde_json::from_value(body).map_err(|_| named(&"its answer is not as the standard says"))
+            }
+            error => Err(named(&format_args!("it answers {} {:.60}", answer.status, error.unwrap_or_default()))),
+        }
+    }
+}
