@@ -80,6 +80,8 @@ pub(crate) enum Command {
 
 #[derive(Debug, Clone, Args)]
 pub(crate) struct DemoArgs {
+    #[command(flatten)]
+    pub(crate) sign_in: crate::people::SignInArgs,
     /// Number of nodes.
     #[arg(long, env = "VESTIBULE_NODES_COUNT", default_value_t = 3, value_parser = clap::value_parser!(u64).range(1..=9))]
     pub(crate) nodes: u64,
@@ -147,6 +149,9 @@ pub(crate) struct NodeArgs {
     /// The node's number, from 1, unique in the cluster.
     #[arg(long, env = "VESTIBULE_NODE_ID", value_parser = clap::value_parser!(u64).range(1..))]
     pub(crate) id: u64,
+    /// The keys of tokens are replaced when they are so many days old; 0 for never.
+    #[arg(long, env = "VESTIBULE_KEY_DAYS", default_value_t = 60, value_name = "DAYS")]
+    pub(crate) key_days: u16,
     /// Address on which the node listens for peers and gateways.
     #[arg(long, env = "VESTIBULE_LISTEN")]
     pub(crate) listen: SocketAddr,
@@ -267,6 +272,8 @@ pub(crate) struct GatewayArgs {
     pub(crate) crowd: CrowdArgs,
     #[command(flatten)]
     pub(crate) hosts: crate::relay::WebhookHosts,
+    #[command(flatten)]
+    pub(crate) sign_in: crate::people::SignInArgs,
 }
 
 /// How much a gateway takes, in all and from each address.
@@ -495,6 +502,10 @@ pub(crate) enum CtlCommand {
     },
     /// Takes a backup of the whole cluster while it runs, and verifies it.
     Backup(BackupArgs),
+    /// Replaces the keys that sign tokens. It needs the certificate of an operator.
+    RotateKeys(crate::people::RotateArgs),
+    /// Lists who was erased in the last 400 days, as words that name nobody. Keep them apart from the backups.
+    Erasures(crate::people::ErasuresArgs),
     /// Reads a whole backup, and checks everything in it.
     VerifyBackup {
         /// The backup.
@@ -623,6 +634,9 @@ pub(crate) struct RestoreArgs {
     /// All nodes of the new cluster: `1=host:port,2=host:port,…`. Use the same list for every restored node.
     #[arg(long, env = "VESTIBULE_PEERS")]
     pub(crate) peers: Peers,
+    /// A list from `ctl erasures`, or the log of gateways. Once the node runs, it repeats the erasures in there.
+    #[arg(long, value_name = "FILE")]
+    pub(crate) erasures: Option<PathBuf>,
     /// Name of the new cluster. It must differ from that of the cluster in the backup.
     #[arg(long, env = "VESTIBULE_CLUSTER")]
     pub(crate) cluster: String,

@@ -64,6 +64,19 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         }
         CtlCommand::Health { url, timeout } => metrics::health(&url, Duration::from_secs(timeout)).await,
         CtlCommand::Backup(args) => backup::take(&args).await,
+        CtlCommand::RotateKeys(args) => {
+            println!("{}", by_gateway(&args.nodes, async |gateway| args.run(&gateway).await).await?);
+            Ok(ExitCode::SUCCESS)
+        }
+        CtlCommand::Erasures(args) => {
+            let text = args.text()?;
+            let lines = by_gateway(&args.nodes, async |gateway| match &text {
+                Some(text) => Ok(vec![format!("{} erasures are repeated", gateway.repeat_erasures(text).await?)]),
+                None => gateway.erasures().await,
+            });
+            lines.await?.iter().for_each(|line| println!("{line}"));
+            Ok(ExitCode::SUCCESS)
+        }
         CtlCommand::VerifyBackup { file, json } => backup::verify(&file, json),
         CtlCommand::Restore(args) => backup::restore(args).await,
         CtlCommand::Recover(args) => crate::recover::run(&args).await,

@@ -61,7 +61,10 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
         &args.data
     };
     let http = gateway::listen(args.http)?;
-    let url = format!("http://{}", http.local_addr()?);
+    let listens = http.local_addr()?;
+    // Browsers make passkeys only for a name. Programs get the address, as ever.
+    let has_name = !args.json && args.public_url.given.is_none() && listens.ip() == std::net::Ipv4Addr::LOCALHOST;
+    let url = if has_name { format!("http://localhost:{}", listens.port()) } else { format!("http://{listens}") };
     let (mut remembered, listeners) = addresses(root, &args).await?;
 
     let peers: BTreeMap<u64, String> =
@@ -79,7 +82,9 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     let config = GatewayConfig { connections_max: open_files::connections(None, usual.connections_max)?, ..usual };
     // Its requests are not limited by address: a whole crowd may come from this machine.
     let gateway = gateway::connect(config, &nodes_at)?.with_sandbox(accounts)?;
-    let gateway = gateway::found_at(gateway, &args.public_url, http.local_addr()?)?.with_drand(&[])?;
+    let gateway =
+        if has_name { gateway.with_public_url(&url)? } else { gateway::found_at(gateway, &args.public_url, listens)? };
+    let gateway = args.sign_in.give(gateway.with_drand(&[])?)?;
     let gateway = mailbox.iter().cloned().fold(gateway.with_webhook_hosts(hosts.clone()), Gateway::with_mailbox);
     let (origin, has_mailbox) = (args.public_url.given.as_ref().unwrap_or(&url), mailbox.is_some());
     let relay = relay::Running::new(security::cluster(&nodes_at)?, origin, &args.relay, hosts, mailbox)?;

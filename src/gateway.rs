@@ -103,7 +103,7 @@ pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
     cluster.shuffle(SystemIds.draw() as u64);
     let gateway = connect_by(cluster, config, &args.nodes, &args.admin)?;
     let gateway = for_crowds(payments::give(gateway, accounts, &args)?, &args.crowd)?;
-    let gateway = gateway.with_webhook_hosts(args.hosts.own());
+    let gateway = args.sign_in.give(gateway.with_webhook_hosts(args.hosts.own()))?;
     let asked_to_stop = asked_to_stop()?;
     let listener = listen(args.http)?;
     let gateway = found_at(gateway, &args.public_url, listener.local_addr()?)?.with_drand(&args.drand_urls)?;

@@ -31,6 +31,7 @@ mod metrics;
 mod node;
 mod open_files;
 mod payments;
+mod people;
 mod plan;
 mod programme;
 mod recover;

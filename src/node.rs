@@ -183,6 +183,7 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
     security.check_listen(args.listen)?;
     crate::open_files::allow_a_node();
     let listener = listen(args.listen).await?;
+    let listens = listener.local_addr()?;
     let metrics_listener = match args.metrics {
         Some(address) => {
             let may_be_read = address.ip().is_loopback() || args.insecure_metrics || args.security.insecure_plaintext;
@@ -207,6 +208,7 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
     let asked_to_stop = asked_to_stop()?;
     figures.get_or_init(|| running.node.metrics());
     security.mind_certificates();
+    tokio::spawn(crate::people::mind(listens, security.clone(), args.data.clone(), args.key_days));
     let recovery = &running.node.recovery;
     tracing::info!(
         node = args.id,

@@ -26,4 +26,6 @@ named! {
     OrderId: "order", NoSuchOrder;
     VenueId: "venue", NoSuchVenue;
     EventId: "event", NoSuchEvent;
+    UserId: "member", NoSuchUser;
+    OrganisationId: "organisation", NoSuchOrganisation;
 }

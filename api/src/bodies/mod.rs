@@ -5,6 +5,7 @@
 #![allow(missing_docs, reason = "a member whose name says it all has no description in the document")]
 
 pub mod about;
+pub mod accounts;
 pub mod amend;
 pub mod auth;
 pub mod catalogue;
@@ -28,5 +29,6 @@ pub mod seat_map;
 pub mod seating;
 pub mod seats;
 pub mod showtimes;
+pub mod teams;
 pub mod venues;
 pub mod webhooks;

@@ -71,7 +71,7 @@ fn about() -> Vec<Call> {
             .takes_key()
             .takes::<SellerInput>(json!({"email": "tickets@theatre.example", "termsUrl": "https://theatre.example/terms"}))
             .gives_nothing(204, "It is changed")
-            .refuses(&[Code::OutOfBounds]),
+            .refuses(&[Code::OutOfBounds, Code::SignInAgain]),
     ]
 }
 

@@ -108,7 +108,8 @@ fn line() -> Vec<Call> {
             .takes_key()
             .gives::<TicketBody>(201, "A new ticket")
             .gives::<TicketBody>(200, "The ticket that this buyer has already")
-            .refuses(&[Code::WrongQueueState, Code::NoLine, Code::SaleRejects, Code::QueueFull]),
+            .refuses(&[Code::WrongQueueState, Code::NoLine, Code::SaleRejects, Code::QueueFull])
+            .refuses(&[Code::NotEligible, Code::AlreadyUsed, Code::HasPlace]),
         call("getTicket", "GET /showtimes/{showtime}/queue/entries/{ticket}", "Shows how a ticket stands.")
             .about("Ask again after `pollAfterSeconds`.")
             .gives::<TicketBody>(200, "The ticket"),
@@ -188,7 +189,7 @@ fn holds() -> Vec<Call> {
             .takes::<HoldInput>(json!({"best": {"quantity": 2, "category": "Stalls", "together": true}}))
             .gives::<HoldBody>(201, "The hold")
             .refuses(SEATS)
-            .refuses(&[Code::CodeRequired, Code::NoSuchCode, Code::NoSuchTicket]),
+            .refuses(&[Code::CodeRequired, Code::NoSuchCode, Code::NoSuchTicket, Code::NotEligible, Code::AlreadyUsed]),
         call("getHold", "GET /holds/{hold}", "Shows a hold.").gives::<HoldBody>(200, "The hold").refuses(&[Code::HoldGone]),
         call("changeHold", "PATCH /holds/{hold}", "Adds seats to a hold and takes others out, all or nothing.")
             .needs_key()

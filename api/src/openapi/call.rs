@@ -249,13 +249,15 @@ impl Call {
         codes.extend(parts(self.short_path).filter_map(|name| part(name, self.short_path).absent));
         if who != Who::Anybody {
             codes.extend([Code::TokenRequired, Code::TokenExpired, Code::InvalidToken, Code::GuestsNotAllowed]);
+            codes.extend([Code::SessionOver, Code::OrganisationClosed]);
             if is_change {
                 codes.push(Code::ForeignOrigin);
             }
         }
         match who {
             Who::Anybody => {}
-            Who::Owner | Who::OwnerOrHouse => codes.extend([Code::WrongToken]),
+            Who::Owner => codes.extend([Code::WrongToken]),
+            Who::OwnerOrHouse => codes.extend([Code::WrongToken, Code::WrongRole]),
             Who::House => codes.extend([Code::WrongRole, Code::WrongOrganisation]),
             Who::Admin => codes.extend([Code::WrongRole]),
         }
@@ -271,7 +273,7 @@ const fn who(who: Who) -> &'static str {
         Who::Anybody => "Anybody, without a token",
         Who::Owner => "Whoever has a token, for their own things",
         Who::OwnerOrHouse => "The buyer it belongs to, and organisers of its organisation",
-        Who::House => "Organisers, for their own organisation",
+        Who::House => "Members and API keys with the scope for it, for their own organisation",
         Who::Admin => "Operators of the cluster",
     }
 }
@@ -312,6 +314,11 @@ fn part(name: &str, path: &str) -> Part {
         "provider" => id("The name of the account in the gateway's settings.", "stripe", Code::NotFound),
         "endpoint" => id("The endpoint.", "endpoint_5f3a9c01d2e4b687", Code::NoSuchEndpoint),
         "delivery" => id("The `deliveryId` of a try.", "1-42-0", Code::NoSuchDelivery),
+        "member" => id("The member.", "user_00000000000000000000000001", Code::NoSuchUser),
+        "organisation" => id("The organisation.", "org_0000000000001", Code::NoSuchOrganisation),
+        "invitation" => id("The invitation.", "5f3a9c01d2e4b687", Code::NoSuchSignIn),
+        "session" => id("The session, or `others` for all but that of this call.", "5f3a9c01d2e4b687", Code::NotFound),
+        "key" => id("The API key.", "key_00000000000000015f3a9c01d2e4b687", Code::NoSuchKey),
         "sink" => id("The name of the sink.", "mail", Code::NoSuchSink),
         "kind" => id(
             "`turn`, `transfer`, `lapsed`, `tickets`, `reminder`, `moved`, `canceled` or `refund`.",

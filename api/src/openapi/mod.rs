@@ -3,7 +3,7 @@
 //! Who may ask stands in the tables of the gateway's routes alone, which is why [`document`] takes them. The tests of the
 //! gateway hold its routes and every answer against this document.
 //!
-//! `buyers`, `organisers`, `amend`, `money`, `post`, `operators`: one entry a call. `call`: what an entry can say. `problems`: the codes of a call.
+//! `buyers`, `organisers`, `amend`, `money`, `post`, `people`, `operators`: one entry a call. `call`: what an entry can say. `problems`: the codes of a call.
 //! `schemas`: from the types' schemas to those of the document.
 
 mod amend;
@@ -12,6 +12,7 @@ mod call;
 mod money;
 mod operators;
 mod organisers;
+mod people;
 mod post;
 mod problems;
 mod schemas;
@@ -38,8 +39,8 @@ pub const RULES: &[(&str, &str)] = &[
     ),
     (
         "Tokens",
-        "Send `Authorization: Bearer` and a token. An access token comes from `POST /api/v1/auth/guest`, or from \
-         `vestibule ctl token` for organisers and operators. A browser that is signed in sends a cookie instead. What belongs \
+        "Send `Authorization: Bearer` and a token. An access token comes from `POST /api/v1/auth/guest`, from \
+         signing in, or from `vestibule ctl token` for organisers and operators. An API key is sent in the same way. A browser that is signed in sends a cookie instead. What belongs \
          to somebody else looks as if it did not exist: 404.",
     ),
     (
@@ -62,8 +63,15 @@ pub const RULES: &[(&str, &str)] = &[
     ("Lists", "Send the `nextCursor` of a list as `cursor` to get its next page. After the last page it is `null`."),
 ];
 
-const GROUPS: &[&[Group]] =
-    &[buyers::GROUPS, organisers::GROUPS, amend::GROUPS, money::GROUPS, post::GROUPS, operators::GROUPS];
+const GROUPS: &[&[Group]] = &[
+    buyers::GROUPS,
+    organisers::GROUPS,
+    amend::GROUPS,
+    money::GROUPS,
+    post::GROUPS,
+    people::GROUPS,
+    operators::GROUPS,
+];
 
 fn calls() -> impl Iterator<Item = Call> {
     GROUPS.iter().copied().flatten().flat_map(|group| (group.calls)())

@@ -19,10 +19,6 @@ pub(super) const GROUPS: &[Group] = &[
 ];
 
 fn tokens() -> Vec<Call> {
-    let authorize = |id, route| {
-        call(id, route, "Is there for OpenID Connect. No program is registered that could use it.")
-            .refuses(&[Code::UnauthorizedClient])
-    };
     vec![
         call("becomeGuest", "POST /auth/guest", "Gives a new guest an access token.")
             .gives::<GuestToken>(201, "The token")
@@ -30,14 +26,6 @@ fn tokens() -> Vec<Call> {
 .refuses(&[Code::GuestsNotAllowed, Code::InvalidIdempotencyKey]),
 call("renewGuest", "POST /auth/guest/renew", "Gives the same guest a new token, before the old one ends.")
 .gives::<GuestToken>(200, "The token").refuses(&[Code::WrongRole]),
-        authorize("authorize", "GET /auth/authorize"),
-        authorize("authorizeByForm", "POST /auth/authorize"),
-        call(
-            "exchangeCode",
-            "POST /auth/token",
-            "Is there for OpenID Connect. No program is registered that could use it.",
-        )
-        .refuses(&[Code::InvalidClient]),
         call("getTokenKeys", "GET /.well-known/jwks.json", "Gives the public keys that tokens are checked with.")
             .gives::<KeySet>(200, "A JSON Web Key Set"),
         call(

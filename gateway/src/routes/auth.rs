@@ -1,4 +1,4 @@
-//! Guests, keys, and what OpenID clients ask for.
+//! Guests, and the public keys.
 
 use crate::desk::Desk;
 use crate::ground::fault::{Fault, TokenFault};
@@ -12,7 +12,6 @@ use axum::extract::State;
 use axum::response::Response;
 use bytes::Bytes;
 use http::{HeaderValue, StatusCode};
-use serde_json::json;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::auth::GuestToken;
@@ -52,37 +51,4 @@ pub(super) async fn jwks(State(desk): State<Arc<Desk>>) -> Result<Response, Prob
 pub(super) async fn pass_keys(State(desk): State<Arc<Desk>>) -> Result<Response, Problem> {
     let body = Bytes::from(desk.pass_keys().await?.jwks().to_string());
     Ok(json_bytes(StatusCode::OK, body, HeaderValue::from_static("public, max-age=60")))
-}
-
-/// `GET /.well-known/openid-configuration`
-pub(super) async fn openid_configuration(State(desk): State<Arc<Desk>>) -> Result<Response, Problem> {
-    // The issuer is the name in the tokens, which stays the same wherever the site moves.
-    let site = desk.site().url("");
-    let issuer = if site.is_empty() { desk.config.issuer.trim_end_matches('/') } else { &site };
-    json(
-        StatusCode::OK,
-        &json!({
-            "issuer": desk.config.issuer,
-            "jwks_uri": format!("{issuer}/.well-known/jwks.json"),
-            "authorization_endpoint": format!("{issuer}/api/v1/auth/authorize"),
-            "token_endpoint": format!("{issuer}/api/v1/auth/token"),
-            "scopes_supported": ["openid"],
-            "response_types_supported": ["code"],
-            "grant_types_supported": ["authorization_code"],
-            "subject_types_supported": ["public"],
-            "id_token_signing_alg_values_supported": ["RS256"],
-            "claims_supported": ["iss", "aud", "sub", "exp", "nbf", "iat", "jti", "role", "org"],
-        }),
-    )
-}
-
-/// `GET /auth/authorize`: no OAuth client is registered here. RFC 6749 (4.1.2.1) says that the user must then be told,
-/// and not be redirected to an address from the request.
-pub(super) async fn authorize() -> Problem {
-    Problem::new(Code::UnauthorizedClient, "this client is not registered here, so nobody can sign in through it")
-}
-
-/// `POST /auth/token`: the same, with the member `error` that RFC 6749 (5.2) requires.
-pub(super) async fn token() -> Problem {
-    Problem::new(Code::InvalidClient, "this program is not registered here").with("error", Code::InvalidClient.as_str())
 }

@@ -174,6 +174,9 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str) -> Value {
         ("POST", "/mails/{kind}/{language}/test") => json!({"email": "office@theatre.example"}),
         ("POST", "/webhook-endpoints") => json!({"url": hook, "events": ["waitlist.*"]}),
         ("PATCH", "/webhook-endpoints/{endpoint}") => json!({}),
+        ("PATCH", "/showtimes/{showtime}/entry") | ("POST", "/retention") => json!({}),
+        ("POST", "/showtimes/{showtime}/invitation-codes") => json!({"count": 1}),
+        ("PATCH", "/members/{member}") => json!({"role": "staff"}),
         _ => Value::Null,
     }
 }
@@ -184,6 +187,10 @@ async fn two_houses_never_see_each_other() {
     let (world, showtime) = (&post.world, &post.showtime);
     let (kept, spare) = (post.endpoint(&hook, &["waitlist.*"]).await, post.endpoint(&hook, &["waitlist.*"]).await);
     let delivery = post.staff("POST", &format!("{}/test", kept.path), Value::Null).await.expect(StatusCode::OK);
+    let member = post.member("bob@theatre.example", "door").await.id;
+    let invitation =
+        post.staff("POST", "/invitations", json!({"email": "eve@theatre.example", "role": "door"})).await.json();
+    let (key, _) = post.api_key(json!({"scopes": ["door"]})).await;
     let guest = world.guest().await;
     let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&guest).key("hold");
     let hold = hold.json(json!({"seats": ["Stalls-A-2"]})).send().await.expect(StatusCode::CREATED);
@@ -197,10 +204,14 @@ async fn two_houses_never_see_each_other() {
     let other = world.gateway.organizer_token("Opera").await.unwrap().token;
 
     let mut seen = BTreeSet::new();
-    for right in rights().into_iter().filter(|right| right.who == Who::House) {
+    // Only a key vouches for buyers: see `entry`.
+    for right in rights().into_iter().filter(|right| right.who == Who::House && right.path != "/api/v1/buyers") {
         let path = right.path.replace("{showtime}", showtime).replace("{event}", event).replace("{venue}", venue);
         let path = path
             .replace("{order}", order["orderId"].as_str().unwrap())
+            .replace("{member}", &member)
+            .replace("{invitation}", &text(&invitation["invitationId"]))
+            .replace("{key}", &key)
             .replace("{channel}", "press")
             .replace("{step}", "house")
             .replace("{kind}/{language}", "refund/en")

@@ -166,6 +166,11 @@ impl Desk {
         Ok((orders, is_complete))
     }
 
+    /// One of them with its buyer's name, and its showtime.
+    pub(crate) async fn with_name(&self, own: OwnOrder) -> Result<crate::desk::orders::OrderHere, Fault> {
+        Ok(self.find_here(own.order.order).await?.0)
+    }
+
     /// Those and the orders that they have made, the newest first.
     pub(crate) async fn own_orders(&self, caller: Caller) -> Result<(Vec<OwnOrder>, bool), Fault> {
         let ((mut orders, has_all), (own, has_own)) =

@@ -23,7 +23,6 @@ mod sessions;
 mod steps;
 mod team;
 
-pub(crate) use account::OwnOrder;
 pub(crate) use api_keys::{KeyId, NewKey};
 pub(crate) use entry::Shown;
 pub(crate) use factors::{Assertion, Attestation, FactorName};

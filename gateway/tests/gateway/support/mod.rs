@@ -4,6 +4,7 @@
 pub mod browser;
 pub mod described;
 pub mod nodes;
+pub mod people;
 pub mod post;
 pub mod shop;
 
@@ -285,7 +286,13 @@ impl Cluster for LocalCluster {
                 return Err(ProposeError::NoLeader(group));
             }
             self.stalled.subscribe().wait_for(|stalled| !stalled).await.unwrap();
-            let fault = if self.is_too_new(group, &envelope) { Some(Fault::LowLevel) } else { self.fault() };
+            // Tests count the commands of a request, and let one of them fail. Those of the audit log are none of these.
+            let counts = !people::is_of_log(group, &envelope);
+            let fault = if self.is_too_new(group, &envelope) {
+                Some(Fault::LowLevel)
+            } else {
+                counts.then(|| self.fault()).flatten()
+            };
             match fault {
                 Some(Fault::NoLeader) => return Err(ProposeError::NoLeader(group)),
                 Some(Fault::LowLevel) => return Err(ProposeError::Malformed("the command needs level 2".into())),
@@ -295,7 +302,7 @@ impl Cluster for LocalCluster {
                 Some(Fault::LostCommand) => return Err(ProposeError::UnknownOutcome(group)),
                 Some(Fault::LostAnswer) | None => {}
             }
-            self.commands.fetch_add(1, Ordering::SeqCst);
+            self.commands.fetch_add(counts.into(), Ordering::SeqCst);
             if let Some(log) = &mut *self.log.lock() {
                 log.extend(&envelope);
             }

@@ -1,0 +1,99 @@
+//! OAuth 2 and OpenID Connect for programs.
+
+use crate::desk::Desk;
+use crate::http::answers::json;
+use crate::http::extract::read_body;
+use crate::http::problem::Problem;
+use crate::http::session::bearer;
+use axum::extract::{Request, State};
+use axum::response::{IntoResponse, Redirect, Response};
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use http::{HeaderMap, Method, StatusCode, header};
+use serde_json::json;
+use std::sync::Arc;
+use vestibule_api::rights::Scope;
+
+/// The longest form, in bytes.
+const LEN_MAX: usize = 8 << 10;
+
+/// The parameters of a request, from its query or its form.
+struct Parameters(Vec<(String, String)>);
+
+impl Parameters {
+    async fn of(request: Request, desk: &Desk) -> Result<Self, Problem> {
+        let bytes = match *request.method() {
+            Method::POST => read_body(request, desk, LEN_MAX).await?,
+            _ => request.uri().query().unwrap_or_default().to_owned().into(),
+        };
+        Ok(Self(form_urlencoded::parse(&bytes).into_owned().collect()))
+    }
+
+    /// One that is given twice counts as missing.
+    fn text(&self, name: &str) -> Option<&str> {
+        let mut values = self.0.iter().filter(|(other, _)| other == name).map(|(_, value)| value.as_str());
+        values.next().filter(|value| !value.is_empty() && values.next().is_none())
+    }
+}
+
+/// `GET /.well-known/openid-configuration`
+pub(super) async fn configuration(State(desk): State<Arc<Desk>>) -> Result<Response, Problem> {
+    // The keys know whether tokens name the public address yet.
+    desk.tokens.ring().await?;
+    let (site, scopes) = (desk.site(), Scope::ALL.into_iter().filter(|scope| *scope != Scope::Team).map(Scope::as_str));
+    json(
+        StatusCode::OK,
+        &json!({
+            "issuer": desk.tokens.issuer(),
+            "jwks_uri": site.url("/.well-known/jwks.json"),
+            "authorization_endpoint": site.url("/api/v1/auth/authorize"),
+            "token_endpoint": site.url("/api/v1/auth/token"),
+            "userinfo_endpoint": site.url("/api/v1/auth/userinfo"),
+            "scopes_supported": scopes.chain(["email", "profile"]).collect::<Vec<_>>(),
+            "response_types_supported": ["code"],
+            "response_modes_supported": ["query"],
+            "grant_types_supported": ["authorization_code", "client_credentials"],
+            "token_endpoint_auth_methods_supported": ["client_secret_basic", "client_secret_post"],
+            "code_challenge_methods_supported": ["S256"],
+            "authorization_response_iss_parameter_supported": true,
+            "request_uri_parameter_supported": false,
+            "subject_types_supported": ["public"],
+            "id_token_signing_alg_values_supported": ["RS256"],
+            "claims_supported": ["iss", "aud", "sub", "exp", "nbf", "iat", "jti", "role", "org", "email", "email_verified", "name"],
+        }),
+    )
+}
+
+/// `GET` and `POST /auth/authorize`
+pub(super) async fn authorize(State(desk): State<Arc<Desk>>, request: Request) -> Result<Response, Problem> {
+    let parameters = Parameters::of(request, &desk).await?;
+    let asked = desk.read_authorization(|name| parameters.text(name)).await?;
+    let next = match asked.error {
+        Some(_) => desk.answer_authorization(&asked, None).await?,
+        None => format!(
+            "/account/authorize?{}",
+            form_urlencoded::Serializer::new(String::new()).extend_pairs(&parameters.0).finish()
+        ),
+    };
+    Ok(Redirect::to(&next).into_response())
+}
+
+/// `POST /auth/token`
+pub(super) async fn token(State(desk): State<Arc<Desk>>, request: Request) -> Result<Response, Problem> {
+    let basic = request.headers().get(header::AUTHORIZATION).and_then(|value| {
+        let (_, encoded) =
+            value.to_str().ok()?.split_once(' ').filter(|(scheme, _)| scheme.eq_ignore_ascii_case("basic"))?;
+        // Both parts are encoded as in a form, and ours have no `=` or `&`.
+        let pair = String::from_utf8(BASE64_STANDARD.decode(encoded).ok()?).ok()?.replacen(':', "=", 1);
+        form_urlencoded::parse(pair.as_bytes()).into_owned().next()
+    });
+    let parameters = Parameters::of(request, &desk).await?;
+    let posted = ["client_id", "client_secret"].map(|name| parameters.text(name).unwrap_or_default()).into();
+    let client = basic.as_ref().map_or(posted, |(id, secret)| (id.as_str(), secret.as_str()));
+    json(StatusCode::OK, &desk.grant_token(client, |name| parameters.text(name)).await?)
+}
+
+/// `GET /auth/userinfo`
+pub(super) async fn user_info(State(desk): State<Arc<Desk>>, headers: HeaderMap) -> Result<Response, Problem> {
+    json(StatusCode::OK, &desk.user_info(bearer(&headers)?.unwrap_or_default()).await?)
+}

@@ -1,0 +1,206 @@
+//! Members, their roles, and the audit log.
+
+use crate::support::people::{PASSWORD, Person};
+use crate::support::post::Post;
+use crate::support::shop::{HOUR, MINUTE, SECOND, lines, text};
+use http::StatusCode;
+use serde_json::{Value::Null, json};
+use std::collections::BTreeSet;
+use vestibule_engine::{GroupId, Rank};
+use vestibule_gateway::{Scopes, Who, duties, rights};
+
+#[tokio::test(start_paused = true)]
+async fn each_role_opens_the_routes_of_its_scopes_and_none_of_the_cluster() {
+    let post = Post::open().await;
+    let mut table = String::new();
+    for rank in Rank::ALL {
+        let member = post.member(&format!("{}@theatre.example", rank.as_str()), rank.as_str()).await;
+        table += &format!("{}: {}\n", rank.as_str(), Scopes::of(rank).names().join(" "));
+        for right in rights().into_iter().filter(|right| matches!(right.who, Who::House | Who::Admin)) {
+            let duty = duties().into_iter().find(|duty| (duty.method, duty.path) == (right.method, right.path));
+            let path = right
+                .path
+                .split('/')
+                .map(|part| if part.starts_with('{') { "1" } else { part })
+                .collect::<Vec<_>>()
+                .join("/");
+            let answer = post.world.plain(right.method, &path).token(&member.token).send().await;
+            let is_refused = answer.status == 403 && answer.code() == "wrong_role";
+            assert_eq!(is_refused, duty.is_none_or(|duty| !Scopes::of(rank).has(duty.scope)), "{rank:?}: {right:?}");
+        }
+    }
+    expect_test::expect![[r#"
+        door: shows door
+        staff: shows door orders
+        finance: shows orders money reports audit
+        organizer: shows door orders money reports sales post audit
+        admin: shows door orders money reports sales post audit privacy team
+    "#]]
+    .assert_eq(&table);
+}
+
+#[test]
+fn every_change_for_a_house_has_a_name_in_the_log() {
+    use vestibule_gateway::Scope::{Privacy, Team};
+    // The engine logs changes of the team and of its retention by itself.
+    let unlogged = duties()
+        .into_iter()
+        .filter(|duty| duty.method != "GET" && duty.action.is_none() && ![Team, Privacy].contains(&duty.scope));
+    let ends: BTreeSet<_> = unlogged.map(|duty| duty.path.rsplit('/').next().unwrap()).collect();
+    assert_eq!(ends, ["buyers", "payout", "payouts", "preview"].into());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_removed_member_is_out_on_both_gateways_within_five_seconds() {
+    let post = Post::open().await;
+    let (one, other) = (&post.world, post.world.another_gateway());
+    let (admin, staff) =
+        (post.member("ann@theatre.example", "admin").await, post.member("bob@theatre.example", "staff").await);
+    let order = post.sold("Stalls-A-1").await;
+    let [list, read, resend] =
+        ["GET /orders".to_owned(), format!("GET /orders/{}", order.id), format!("POST /orders/{}/resend", order.id)];
+    assert_eq!([one.result(&staff.token, &list).await, other.result(&staff.token, &read).await], ["200", "200"]);
+
+    one.ok(&admin.token, &format!("PATCH /members/{}", staff.id), json!({"role": "door"})).await;
+    assert_eq!(
+        [other.result(&staff.token, &resend).await, other.result(&staff.token, &read).await],
+        ["wrong_role", "no_such_order"]
+    );
+    let guests = format!("GET /showtimes/{}/guests", post.showtime);
+    assert_eq!(other.result(&staff.token, &guests).await, "200");
+
+    // Without the directory nobody could say that they have left.
+    one.cluster.silent_groups.lock().insert(GroupId::DIRECTORY);
+    one.pass(2 * SECOND).await;
+    assert_eq!(other.api(&staff.token, &guests, Null).await.status, 503);
+    one.cluster.silent_groups.lock().clear();
+    post.until("the directory answers", async || {
+        other.result(&staff.token, &guests).await == "200" && one.result(&admin.token, &guests).await == "200"
+    })
+    .await;
+
+    one.ok(&admin.token, &format!("DELETE /members/{}", staff.id), Null).await;
+    one.pass(2 * SECOND).await;
+    assert_eq!(
+        [one.result(&staff.token, &guests).await, other.result(&staff.token, &guests).await],
+        ["invalid_token", "invalid_token"]
+    );
+    assert_eq!(one.result(&admin.token, &format!("DELETE /members/{}", admin.id)).await, "last_admin");
+    assert_eq!(one.result(&admin.token, "DELETE /account").await, "last_admin");
+}
+
+#[tokio::test(start_paused = true)]
+async fn staff_need_an_invitation_to_their_address_and_two_factors() {
+    let post = Post::open().await;
+    let (world, house, email) = (&post.world, post.house().await, "ann@theatre.example");
+    let (ann, eve) = (post.person(email).await, post.person("eve@example.org").await);
+    world.ok(&world.organizer().await, "POST /invitations", json!({"email": email, "role": "finance"})).await;
+    let accept = json!({"token": post.link(email, "/invitations").await});
+    world.api(&eve.token, "POST /account/memberships", accept.clone()).await.expect_problem(403, "other_address");
+    world.ok(&ann.token, "POST /account/memberships", accept.clone()).await;
+    world.api(&ann.token, "POST /account/memberships", accept).await.expect_problem(404, "no_such_sign_in");
+    assert_eq!(world.result(&ann.token, "GET /orders").await, "wrong_role", "the token of a buyer");
+
+    let work = async |person: &Person| {
+        world.api("", "POST /auth/refresh", json!({"refreshToken": person.refresh, "organisationId": house})).await
+    };
+    work(&ann).await.expect_problem(401, "second_factor_required");
+    work(&eve).await.expect_problem(403, "wrong_organisation");
+    world.add_authenticator(&ann).await;
+    let mut ann = Person::of(&work(&ann).await.expect(StatusCode::OK));
+    for _ in 0..28 {
+        world.jump(50 * MINUTE);
+        ann = Person::of(&work(&ann).await.expect(StatusCode::OK));
+    }
+    let bank = json!({"accountHolder": "Eve", "iban": "DE02120300000000202051"});
+    assert_eq!(world.api(&ann.token, "PATCH /seller", bank).await.status, 403);
+    world.jump(50 * MINUTE);
+    work(&ann).await.expect_problem(403, "sign_in_again");
+
+    let log_in = async || {
+        Person::of(&world.ok("", "POST /auth/login", json!({"email": email, "password": PASSWORD, "code": world.next_code().await, "organisationId": house})).await)
+    };
+    let idle = log_in().await;
+    world.jump(HOUR);
+    work(&idle).await.expect_problem(403, "sign_in_again");
+    let ann = log_in().await;
+    assert_eq!(world.result(&ann.token, "GET /orders").await, "200");
+    world.ok(&world.organizer().await, &format!("DELETE /members/{}/sessions", ann.id), Null).await;
+    assert_eq!(world.result(&ann.token, "GET /orders").await, "session_over");
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_log_says_who_did_what_and_only_what_was_done() {
+    let post = Post::open().await;
+    let (world, show) = (&post.world, &post.showtime);
+    let ann = post.member("ann@theatre.example", "admin").await;
+    let (order, (_, key)) = (post.sold("Stalls-A-1").await, post.api_key(json!({"scopes": ["sales"]})).await);
+    let refund = async || {
+        world
+            .post(&format!("/orders/{}/refunds", order.id))
+            .token(&ann.token)
+            .key("once")
+            .json(json!({"reason": "ill"}))
+            .send()
+            .await
+    };
+    assert!(refund().await.status.is_success() && refund().await.status.is_success());
+    let block = async |seat| {
+        world
+            .api(&key, &format!("POST /showtimes/{show}/blocks"), json!({"seats": [seat], "reason": "cameras"}))
+            .await
+            .status
+    };
+    assert!(block("Stalls-A-2").await.is_success() && block("Stalls-Z-9").await.is_client_error());
+    *world.cluster.fault.lock() = Some((0, crate::support::Fault::LostAnswer));
+    assert_eq!(
+        world
+            .api(
+                &ann.token,
+                &format!("PATCH /showtimes/{show}/prices"),
+                json!({"prices": {"Stalls": crate::support::eur(100)}})
+            )
+            .await
+            .status,
+        503
+    );
+
+    let page = world.ok(&ann.token, "GET /audit-log?limit=6", Null).await;
+    let said = lines(&page["items"], &["/actorType", "/actorName", "/action", "/done"]).join("\n");
+    expect_test::expect![[r#""#]].assert_eq(&said);
+    let rest = world.ok(&ann.token, &format!("GET /audit-log?cursor={}", text(&page["nextCursor"])), Null).await;
+    assert_eq!(lines(&rest["items"], &["/action"]), ["publish", "event", "venue"]);
+    assert_eq!(
+        lines(
+            &world.ok(&ann.token, &format!("GET /audit-log?subject={}", order.id), Null).await["items"],
+            &["/action"]
+        ),
+        ["refund"]
+    );
+    let opera = world.gateway.organizer_token("Opera").await.unwrap().token;
+    assert_eq!(world.ok(&opera, "GET /audit-log", Null).await["items"], json!([]));
+}
+
+#[tokio::test(start_paused = true)]
+async fn operators_make_rename_and_close_organisations() {
+    let post = Post::open().await;
+    let (world, operator) = (&post.world, post.world.gateway.admin_token().await.unwrap());
+    let path = format!(
+        "/admin/organisations/{}",
+        text(&world.ok(&operator, "POST /admin/organisations", json!({"name": "Opera"})).await["organisationId"])
+    );
+    world
+        .ok(&operator, &format!("POST {path}/invitations"), json!({"email": "ann@opera.example", "role": "admin"}))
+        .await;
+    post.link("ann@opera.example", "/invitations").await;
+    let opera = world.gateway.organizer_token("Opera").await.unwrap().token;
+    let changed = world.ok(&operator, &format!("PATCH {path}"), json!({"name": "Old Opera", "closed": true})).await;
+    assert_eq!((&changed["name"], &changed["closed"]), (&json!("Old Opera"), &json!(true)));
+    assert_eq!(world.result(&opera, "GET /venues").await, "organisation_closed");
+    let selling = format!("PATCH /admin/organisations/{}", post.house().await);
+    world.api(&operator, &selling, json!({"closed": true})).await.expect_problem(409, "in_use");
+
+    let ann = post.person("ann@example.org").await;
+    world.ok(&operator, "POST /admin/sign-outs", json!({"email": "ann@example.org"})).await;
+    assert_eq!(world.result(&ann.token, "GET /account").await, "session_over");
+}
