@@ -141,7 +141,7 @@ fn paragraphs(text: &str) -> Vec<Vec<String>> {
 }
 
 /// A mail of this house with nothing in it yet.
-fn blank(house: &crate::House, language: Language, subject: String) -> LetterView {
+pub(crate) fn blank(house: &crate::House, language: Language, subject: String) -> LetterView {
     let (colour, ink) = (colour_text(house.colour), colour_text(vestibule_paper::text_colour_on(house.colour)));
     LetterView { language, house: house.name.clone(), colour, ink, subject, ..LetterView::default() }
 }
@@ -248,7 +248,12 @@ impl Letter {
         Self::of(&view, house, to.to_owned(), now).map(Some)
     }
 
-    fn of(view: &LetterView, house: &crate::House, to: String, written_at: Timestamp) -> Result<Self, LetterError> {
+    pub(crate) fn of(
+        view: &LetterView,
+        house: &crate::House,
+        to: String,
+        written_at: Timestamp,
+    ) -> Result<Self, LetterError> {
         Ok(Self {
             to,
             to_name: None,

@@ -11,10 +11,11 @@
 //! - [`passes`]: the codes with which buyers enter. [`links`]: the codes that open their tickets. [`seats`]: their names.
 //! - `house`, with `wording` and `endpoint`: what a house has set up.
 //! - `reader`, with `cache`: what many letters share. `facts`: what one says. `files`, `letter`: made of that.
-//! - `writer`: which event calls for which mail. `mailbox`: keeps them, for the demo.
+//! - `writer`: which event calls for which mail. `accounts`: those about accounts and invitations. `mailbox`: keeps them, for the demo.
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
+mod accounts;
 mod cache;
 mod endpoint;
 mod error;
@@ -49,6 +50,8 @@ pub mod sinks {
     pub const MAIL_NEWS: &str = "mail:news";
     /// "Your turn" by mail.
     pub const MAIL_TURNS: &str = "mail:turns";
+    /// Mail about accounts, and invitations to teams.
+    pub const MAIL_ACCOUNTS: &str = "mail:accounts";
     /// "Your turn" by SMS.
     pub const SMS: &str = "sms";
     /// "Your turn" by push.

@@ -14,8 +14,8 @@ use crate::wording::{Kind, Wording};
 use std::sync::Arc;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    BoughtView, Contact, Errand, Event, EventRecord, LanguageCode, Money, News, OrderId, OrderState, OrderView,
-    OrganisationId, PaymentOutcome, RequestId, TicketId, Timestamp,
+    AddressKey, BoughtView, Contact, Errand, Event, EventRecord, LanguageCode, Money, News, OrderId, OrderState,
+    OrderView, OrganisationId, PaymentOutcome, RequestId, TicketId, Timestamp,
 };
 use vestibule_payments::bank::reference;
 use vestibule_web::Language;
@@ -41,7 +41,7 @@ pub struct Turn {
     pub link: String,
 }
 
-fn language_of(code: LanguageCode) -> Language {
+pub(crate) fn language_of(code: LanguageCode) -> Language {
     Language::choose(Some(code.as_str()), None)
 }
 
@@ -90,6 +90,10 @@ impl Writer {
         format!("{}{path}", self.origin)
     }
 
+    pub(crate) fn host(&self) -> &str {
+        self.origin.split_once("://").map_or(&self.origin, |(_, host)| host)
+    }
+
     /// Call this with each event before writing about it: no mail may tell of a show as it was before.
     pub fn hear(&self, record: &EventRecord) {
         if matches!(
@@ -105,8 +109,7 @@ impl Writer {
         let (order, reader) = (&bought.order, &self.reader);
         let (stage, bill, keys) =
             (reader.stage(order.showtime).await?, reader.bill(order.showtime).await?, reader.keys().await?);
-        let host = self.origin.split_once("://").map_or(&*self.origin, |(_, host)| host);
-        let show = Show::of(&bill, format!("{}@{host}", order.order));
+        let show = Show::of(&bill, format!("{}@{}", order.order, self.host()));
         let passes = if show.is_canceled { Vec::new() } else { keys.0.of_order(bought)? };
         let had_tickets = order.state == OrderState::Completed || bought.refunded != Default::default();
         Ok(Facts {
@@ -131,6 +134,7 @@ impl Writer {
         match record.event {
             Event::OrderCanceled { .. } if !has_paid => return Ok(None),
             Event::OrderExpired { .. } if !has_paid && !self.is_by_transfer(id).await? => return Ok(None),
+            Event::BuyerInformed { news, .. } if self.is_unwanted(news, &order.email).await => return Ok(None),
             _ => {}
         }
         let facts = self.facts(&found.bought, found.link, language_of(found.language)).await?;
@@ -138,6 +142,18 @@ impl Writer {
         let mut letter = Letter::write(facts, &occasion, None, order.email.clone())?;
         letter.order = Some((id, self.reader.keys().await?.1.tag(id)));
         Ok(Some(letter))
+    }
+
+    /// Whether the account that has an address has switched such news off. While its group gives no answer they are sent: a
+    /// dead group stops only its own shows.
+    async fn is_unwanted(&self, news: News, email: &str) -> bool {
+        let (cluster, key) = (self.cluster(), AddressKey::of_mail(email));
+        let owner = async { cluster.owner(key, &cluster.address(key).await.ok()?).await.ok()? };
+        match news {
+            News::Reminder => owner.await.is_some_and(|(_, account)| !account.wishes.reminders),
+            News::Message(_) => owner.await.is_some_and(|(_, account)| !account.wishes.messages),
+            News::Moved | News::CalledOff => false,
+        }
     }
 
     async fn is_by_transfer(&self, id: OrderId) -> Result<bool, LetterError> {
@@ -257,7 +273,8 @@ impl Writer {
         Letter::write(facts, &Occasion::Message(wording), None, String::new())
     }
 
-    /// The mail that an errand calls for.
+    /// The mail that an errand of a house calls for. For the others see [`invite`](Self::invite) and
+    /// [`about_account`](Self::about_account).
     pub async fn errand(&self, house: OrganisationId, errand: &Errand) -> Result<Option<Letter>, LetterError> {
         let house = self.reader.house_now(house).await?;
         match errand {

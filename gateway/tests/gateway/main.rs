@@ -5,6 +5,7 @@
 mod support;
 
 mod about;
+mod account_mails;
 mod amend;
 mod box_office;
 mod buyers;

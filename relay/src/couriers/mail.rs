@@ -1,5 +1,5 @@
-//! Mail to buyers and to houses. It has three sinks with connections of their own, so that neither tickets nor a turn in
-//! the queue wait behind a message to thirty thousand people.
+//! Mail to buyers and to houses. It has four sinks with connections of their own, so that neither tickets nor a turn in
+//! the queue wait behind a message to thirty thousand people, or behind a storm of registrations.
 
 use super::quota::Quota;
 use super::turns;
@@ -8,11 +8,15 @@ use futures::future::BoxFuture;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
 use vestibule_cluster::CallError;
-use vestibule_engine::{Errand, Event, EventRecord, GroupId, Lane, NoteMailBounce, OrderId, ShardCommand};
+use vestibule_engine::{
+    ERASED_ADDRESS, Errand, Event, EventRecord, GroupId, Lane, NoteMailBounce, OrderId, OrganisationId, ShardCommand,
+};
 use vestibule_letters::{Letter, LetterError, Mailbox, Writer, sinks};
 use vestibule_mail::{Mail, Part, Smtp, Unsent};
 
 const RESENT_PER_HOUR: usize = 300;
+/// For each house: it can invite any address.
+const INVITED_PER_HOUR: usize = 50;
 
 /// Where mail goes.
 #[derive(Clone)]
@@ -30,6 +34,8 @@ enum Stream {
     /// What all who have tickets are told.
     News,
     Turns,
+    /// Links for accounts, and invitations.
+    Accounts,
 }
 
 pub(crate) struct MailCourier {
@@ -46,20 +52,22 @@ pub(crate) struct MailCourier {
 }
 
 impl MailCourier {
-    pub(crate) fn all(writer: &Arc<Writer>, outlet: &Outlet) -> [Arc<dyn Courier>; 3] {
+    pub(crate) fn all(writer: &Arc<Writer>, outlet: &Outlet) -> [Arc<dyn Courier>; 4] {
         let at_once = if let Outlet::Server(smtp) = outlet { smtp.connections() } else { 2 };
-        [(Stream::Orders, 30), (Stream::News, 0), (Stream::Turns, 3)].map(|(stream, per_hour)| {
-            let (writer, outlet, slots) = (Arc::clone(writer), outlet.clone(), Semaphore::new(at_once));
-            Arc::new(Self {
-                stream,
-                writer,
-                outlet,
-                at_once,
-                slots,
-                quota: Quota::new(per_hour),
-                resent: Quota::new(RESENT_PER_HOUR),
-            }) as _
-        })
+        [(Stream::Orders, 30), (Stream::News, 0), (Stream::Turns, 3), (Stream::Accounts, INVITED_PER_HOUR)].map(
+            |(stream, per_hour)| {
+                let (writer, outlet, slots) = (Arc::clone(writer), outlet.clone(), Semaphore::new(at_once));
+                Arc::new(Self {
+                    stream,
+                    writer,
+                    outlet,
+                    at_once,
+                    slots,
+                    quota: Quota::new(per_hour),
+                    resent: Quota::new(RESENT_PER_HOUR),
+                }) as _
+            },
+        )
     }
 
     /// The key of the lane of an event, if this stream tells of it.
@@ -75,9 +83,13 @@ impl MailCourier {
                 | Event::OrderCanceled { order, .. }
                 | Event::OrderExpired { order, .. },
             ) => Some(order.counter()),
-            (Stream::Orders, Event::ErrandAsked { organisation, errand }) => {
-                (!matches!(**errand, Errand::TrialWebhook(_))).then_some(organisation.0)
-            }
+            (stream, Event::ErrandAsked { organisation, errand }) => match (stream, &**errand) {
+                (Stream::Orders, Errand::TrialMail { .. } | Errand::EndpointOff(_)) => Some(organisation.0),
+                // These bits of its id are random.
+                (Stream::Accounts, Errand::AccountMail(user, _)) => Some(user.0 as u64),
+                (Stream::Accounts, Errand::Invitation(id)) => Some(id ^ organisation.0.rotate_left(32)),
+                _ => None,
+            },
             _ => None,
         }
     }
@@ -90,11 +102,7 @@ impl MailCourier {
                 let letter = self.writer.turn(ticket).await?.and_then(|turn| turn.letter);
                 letter.filter(|letter| self.quota.allows(&letter.to, id))
             }
-            (Event::ErrandAsked { organisation, errand }, _) => {
-                let letter = self.writer.errand(*organisation, errand).await?;
-                let is_trial = matches!(**errand, Errand::TrialMail { .. });
-                letter.filter(|_| !is_trial || self.quota.allows(&organisation.to_string(), id))
-            }
+            (Event::ErrandAsked { organisation, errand }, _) => self.errand(*organisation, errand, id).await?,
             (Event::TicketsRequested { .. }, _) if !self.resent.allows(&format!("{:?}", lane.showtime), id) => {
                 return Err(Failure::Later(format!("tickets were sent again {RESENT_PER_HOUR} times in an hour")));
             }
@@ -102,9 +110,28 @@ impl MailCourier {
         })
     }
 
+    async fn errand(&self, house: OrganisationId, errand: &Errand, id: &str) -> Result<Option<Letter>, Failure> {
+        let is_allowed = || self.quota.allows(&house.to_string(), id);
+        Ok(match errand {
+            Errand::AccountMail(user, mail) => self.writer.about_account(*user, mail).await?,
+            &Errand::Invitation(number) => match self.writer.invitation(house, number).await? {
+                Some(invitation) if is_allowed() => self.writer.invite(house, number, invitation).await?,
+                Some(_) => {
+                    return Err(Failure::Later(format!(
+                        "the house has sent {INVITED_PER_HOUR} invitations in an hour"
+                    )));
+                }
+                None => None,
+            },
+            Errand::TrialMail { .. } => self.writer.errand(house, errand).await?.filter(|_| is_allowed()),
+            _ => self.writer.errand(house, errand).await?,
+        })
+    }
+
     async fn deliver(&self, group: GroupId, lane: Lane, delivery: &Delivery) -> Result<Sent, Failure> {
         let _slot = self.slots.acquire().await;
-        let Some(letter) = self.letter(group, lane, delivery).await? else { return Ok(Sent::Moot) };
+        let letter = self.letter(group, lane, delivery).await?;
+        let Some(letter) = letter.filter(|letter| letter.to != ERASED_ADDRESS) else { return Ok(Sent::Moot) };
         let smtp = match &self.outlet {
             Outlet::Server(smtp) => smtp,
             Outlet::Mailbox(mailbox) => {
@@ -165,6 +192,7 @@ impl Courier for MailCourier {
             Stream::Orders => sinks::MAIL,
             Stream::News => sinks::MAIL_NEWS,
             Stream::Turns => sinks::MAIL_TURNS,
+            Stream::Accounts => sinks::MAIL_ACCOUNTS,
         }
     }
 

@@ -3,6 +3,7 @@
 //! | Module | Sinks | A lane is |
 //! |---|---|---|
 //! | `mail`, with `bounces` | `mail`, `mail:news`, `mail:turns` | an order, or a ticket in line |
+//! | `mail` | `mail:accounts` | an account, or an invitation |
 //! | `texts` | `sms`, `push` | a ticket in line |
 //! | `webhooks` | `webhooks` | an endpoint and a showtime |
 //! | `brokers` | `broker:NAME` | a showtime |

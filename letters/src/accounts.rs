@@ -1,0 +1,109 @@
+//! The mails about accounts and invitations, written from how things stand now.
+//!
+//! The secret of a link is drawn here, and only its fingerprint enters the log. No mail names a person: whoever typed a name
+//! may be a stranger to whoever has the address.
+
+use crate::error::LetterError;
+use crate::house::House;
+use crate::letter::Letter;
+use crate::writer::{Writer, language_of};
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use std::collections::BTreeMap;
+use vestibule_cluster::{CallError, Consistency};
+use vestibule_engine::{
+    AccountChange, AccountMail, Actor, AddressKey, Invitation, OrganisationId, Outcome, PeopleCommand, Profile,
+    Purpose, StaffCommand, TeamChange, UserId, fingerprint,
+};
+use vestibule_web::views::{LetterView, Moment};
+use vestibule_web::{Language, Words};
+
+/// Whether the fingerprint of a secret was stored. It is refused if there is nothing to open any more.
+fn is_stored(answer: Result<Outcome, CallError>) -> Result<bool, CallError> {
+    match answer {
+        Err(CallError::Refused { .. }) => Ok(false),
+        answer => answer.map(|_| true),
+    }
+}
+
+/// The words of the mail `letter-{name}-…`. `said` is what the reader must not miss.
+fn view(house: &House, language: Language, name: &str, values: &[(&str, &str)], link: String) -> LetterView {
+    let say = |part| Words::of(language).say(&format!("letter-{name}-{part}"), values);
+    LetterView {
+        head: say("head"),
+        paragraphs: vec![vec![say("text")]],
+        said: vec![say("said")],
+        button: Some((say("button"), link)),
+        notes: vec![say("note")],
+        ..crate::letter::blank(house, language, say("subject"))
+    }
+}
+
+impl Writer {
+    /// The mail to the owner of an account. Each call makes a new link.
+    pub async fn about_account(&self, user: UserId, mail: &AccountMail) -> Result<Option<Letter>, LetterError> {
+        let account = self.cluster().account(user, Consistency::Linearizable).await?;
+        let Some((home, account)) = user.home().zip(account) else { return Ok(None) };
+        let (email, confirmed) = (account.email.as_deref(), account.confirmed());
+        let (name, path, to) = match mail {
+            AccountMail::Link(Purpose::Confirm) => ("confirm", "confirm", email.filter(|_| !account.is_confirmed)),
+            AccountMail::Link(Purpose::SignIn) => ("sign-in", "link", confirmed),
+            AccountMail::Link(Purpose::Reset) => ("reset", "reset", email),
+            AccountMail::Link(Purpose::Move) => ("move", "move", account.new_email.as_deref()),
+            AccountMail::Link(Purpose::Grant) => return Ok(None),
+            AccountMail::Known => ("known", "sign-in", confirmed),
+            AccountMail::Moved(old) => ("left", "sign-in", Some(old.as_str()).filter(|old| Some(*old) != email)),
+            AccountMail::Changed => ("changed", "reset", confirmed),
+        };
+        let Some(to) = to else { return Ok(None) };
+        let mut path = format!("/account/{path}");
+        if let &AccountMail::Link(purpose) = mail {
+            let (token, secret) = self.token(&user.0.to_be_bytes());
+            let change = PeopleCommand::Change(user, AccountChange::PutLink(purpose, secret, AddressKey::of_mail(to)));
+            if !is_stored(self.cluster().people(home, self.request(), change).await)? {
+                return Ok(None);
+            }
+            path = format!("{path}/{token}");
+        }
+        let language = language_of(account.wishes.language);
+        let url = |path: &str| self.url(&format!("{path}?lang={}", language.code()));
+        let site = House::new(OrganisationId(0), self.host().to_owned(), Profile::default(), &BTreeMap::new());
+        let values = [("site", self.host()), ("reset", &url("/account/reset"))];
+        let view = view(&site, language, &format!("account-{name}"), &values, url(&path));
+        Letter::of(&view, &site, to.to_owned(), self.now()).map(Some)
+    }
+
+    /// An invitation, if it is still open.
+    pub async fn invitation(&self, house: OrganisationId, id: u64) -> Result<Option<Invitation>, LetterError> {
+        Ok(self.cluster().team(house).await?.invitations.remove(&id).filter(|it| self.now() < it.ends_at))
+    }
+
+    /// The mail of an open invitation. Each call makes a new link.
+    pub async fn invite(
+        &self,
+        house: OrganisationId,
+        id: u64,
+        invitation: Invitation,
+    ) -> Result<Option<Letter>, LetterError> {
+        let sender = self.reader().house(house).await?;
+        let (token, secret) = self.token(&[house.0.to_be_bytes(), id.to_be_bytes()].concat());
+        let seal = StaffCommand::Team(house, Actor::Operator, TeamChange::Seal(id, secret));
+        if !is_stored(self.cluster().staff(self.request(), seal).await)? {
+            return Ok(None);
+        }
+        let language = language_of(invitation.language);
+        let words = Words::of(language);
+        let end = Moment { millis: i64::try_from(invitation.ends_at.0).unwrap_or(i64::MAX), zone: None };
+        let (role, when) = (words.word(&format!("letter-role-{}", invitation.rank.as_str())), words.date(&end));
+        let values = [("house", sender.name.as_str()), ("site", self.host()), ("role", &role), ("when", &when)];
+        let link = self.url(&format!("/invitations/{token}?lang={}", language.code()));
+        let view = view(&sender, language, "invitation", &values, link);
+        Letter::of(&view, &sender, invitation.email, self.now()).map(Some)
+    }
+
+    /// A token that ends in a new secret, and the fingerprint of that.
+    fn token(&self, head: &[u8]) -> (String, u128) {
+        let secret = self.reader().ids.draw().to_be_bytes();
+        (BASE64_URL_SAFE_NO_PAD.encode([head, &secret].concat()), fingerprint(&[&secret]))
+    }
+}
