@@ -1,5 +1,6 @@
 //! The command line.
 
+use crate::crowd::CrowdArgs;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -268,31 +269,6 @@ pub(crate) struct GatewayArgs {
     #[command(flatten)]
     pub(crate) hosts: crate::relay::WebhookHosts,
 }
-
-/// How much a gateway takes, in all and from each address.
-#[derive(Debug, Clone, Default, Args)]
-pub(crate) struct CrowdArgs {
-    /// Connections open at once; more have to wait. Each is an open file. By default 20,000, or fewer if the system allows
-    /// fewer open files.
-    #[arg(long, env = "VESTIBULE_CONNECTIONS", value_parser = clap::value_parser!(u32).range(1..))]
-    pub(crate) connections: Option<u32>,
-    /// Live streams open at once, of pages that wait or show seats; more have to poll. By default four for five
-    /// connections.
-    #[arg(long, env = "VESTIBULE_STREAMS", value_parser = clap::value_parser!(u32).range(1..))]
-    pub(crate) streams: Option<u32>,
-    /// Proxies in front of the gateway, as addresses and networks: `10.0.0.7,10.1.0.0/16`; or `none`. Only they are
-    /// believed for whom they ask (`X-Forwarded-For`, or else `Forwarded`). Requests are not limited by address until
-    /// this is given: behind an unknown proxy everybody would count as one.
-    #[arg(long, env = "VESTIBULE_TRUSTED_PROXIES", value_name = "ADDRESSES", value_delimiter = ',')]
-    pub(crate) trusted_proxies: Vec<String>,
-    /// Requests that one address may send in a minute; 0 is no limit. An IPv6 network of 64 bits is one address, and a
-    /// request that changes something counts as ten. Many people may share an address.
-    #[arg(long, env = "VESTIBULE_ADDRESS_LIMIT", value_name = "REQUESTS", default_value_t = ADDRESS_LIMIT)]
-    pub(crate) address_limit: u32,
-}
-
-/// A school of 1,500, all of whom join a line and open its page within the same minute, sends half of it.
-const ADDRESS_LIMIT: u32 = 30_000;
 
 /// How a gateway proves to nodes that it may change the cluster.
 #[derive(Debug, Clone, Default, Args)]

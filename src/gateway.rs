@@ -1,6 +1,7 @@
 //! `vestibule gateway`: the HTTP edge of a cluster.
 
-use crate::cli::{AdminArgs, CrowdArgs, GatewayArgs, Nodes, PublicUrl};
+use crate::cli::{AdminArgs, GatewayArgs, Nodes, PublicUrl};
+use crate::crowd::for_crowds;
 use crate::{asked_to_stop, open_files, payments, security};
 use anyhow::Context;
 use std::net::{Ipv4Addr, SocketAddr};
@@ -53,29 +54,6 @@ pub(crate) fn is_private(listens: SocketAddr, url: &PublicUrl) -> bool {
     let host = |url: &String| url.parse::<axum::http::Uri>().ok().and_then(|url| url.host().map(str::to_owned));
     let is_local = |url| host(url).is_some_and(|host| is_loopback(&format!("{host}:0")));
     listens.ip().is_loopback() && url.given.as_ref().is_none_or(is_local)
-}
-
-/// Applies the options for streams and for the requests of each address.
-fn for_crowds(gateway: Gateway, args: &CrowdArgs) -> anyhow::Result<Gateway> {
-    let gateway = match args.streams {
-        Some(count) => gateway.with_streams(count),
-        None => gateway,
-    };
-    let named: Vec<&String> = args.trusted_proxies.iter().filter(|proxy| !proxy.trim().is_empty()).collect();
-    if args.address_limit == 0 {
-        return Ok(gateway);
-    }
-    match named[..] {
-        [] => {
-            tracing::warn!(
-                "requests are not limited by address: name the proxies in front of this gateway with --trusted-proxies, or \
-                 say `none`"
-            );
-            Ok(gateway)
-        }
-        [only] if only == "none" => Ok(gateway.with_address_limit::<&str>(args.address_limit, &[])?),
-        _ => Ok(gateway.with_address_limit(args.address_limit, &named)?),
-    }
 }
 
 /// Listens for a crowd.

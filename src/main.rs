@@ -1,6 +1,6 @@
 //! The binary: reads the command line, and wires the crates together.
 //!
-//! - [`cli`]: the command line.
+//! - [`cli`]: the command line. [`crowd`]: its options for how much a gateway takes, and from whom.
 //! - [`demo`]: a whole cluster in this process; [`programme`]: its additional shows. [`node`], [`gateway`], [`relay`]: the parts
 //!   of a cluster as separate processes.
 //! - [`metrics`]: metrics and health checks of a node.
@@ -22,6 +22,7 @@ mod certificates;
 mod certs;
 mod cli;
 mod cluster_admin;
+mod crowd;
 mod ctl;
 mod demo;
 mod draw;

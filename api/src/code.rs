@@ -162,7 +162,7 @@ codes! {
     422 WrongBeacon "wrong_beacon" "This is not what the source published for the round.";
     422 NothingChosen "nothing_chosen" "Of a form: no seat or order was chosen.";
     426 UpgradeRequired "upgrade_required" "This is a WebSocket.";
-    429 TooManyRequests "too_many_requests" "Your address has sent too many. Nothing was done.";
+    429 TooManyRequests "too_many_requests" "Your address, or the owner of your token, has sent too many. Nothing was done.";
     429 TooManyTries "too_many_tries" "Too many passwords, codes or mails were tried for this address.";
     431 HeadTooLarge "head_too_large" "The address and headers are too long.";
     500 Internal "internal" "Something went wrong on our side.";

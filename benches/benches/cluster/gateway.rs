@@ -35,6 +35,8 @@ impl Gateway {
         let address = free_address();
         let mut command = nodes.command();
         command.args(["gateway", "--http", &address.to_string(), "--nodes", &nodes.addresses()]).args(options);
+        // One guest holds seats as fast as it can. Its requests are counted, since that costs something, and never refused.
+        command.envs(["VESTIBULE_SUBJECT_LIMIT", "VESTIBULE_HOUSE_LIMIT"].map(|name| (name, "1000000000")));
         // It logs as it does when it sells, since that costs something.
         let log = fs::File::create(target_directory().join("bench-gateway.log")).expect("a file");
         command.env_remove("VESTIBULE_LOG").stderr(log);

@@ -3,6 +3,7 @@
 
 use super::edge::Edge;
 use super::head::is_too_long;
+use super::protect::protect_status;
 use super::request_id::REQUEST_ID;
 use crate::routes::status_at_hand;
 use axum::response::Response;
@@ -11,7 +12,7 @@ use hyper::body::Body;
 use std::net::SocketAddr;
 use tokio::time::Instant;
 
-const ROUTE: &str = "/api/v1/showtimes/{showtime}/queue";
+pub(super) const ROUTE: &str = "/api/v1/showtimes/{showtime}/queue";
 
 impl Edge {
     /// The answer that the router would give. `None` if the request has to go there, also to be refused.
@@ -29,6 +30,10 @@ impl Edge {
         let micros = took.as_micros() as u64;
         tracing::debug!(id = id.to_str().unwrap_or_default(), route = ROUTE, status = 200, micros, "answered");
         response.headers_mut().insert(REQUEST_ID, id);
+        protect_status(response.headers_mut());
+        if let Some(sharing) = self.cors.get().and_then(|cors| cors.of(request)) {
+            sharing.tell(response.headers_mut());
+        }
         self.statuses.get_or_init(|| self.desk.metrics.answers("GET", ROUTE, 200)).count(took);
         Some(response)
     }

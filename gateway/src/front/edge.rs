@@ -1,8 +1,12 @@
 //! The outermost layer: every request and every response passes it.
 
+use super::at_once;
+use super::cors::{Cors, Sharing};
 use super::head::{head_too_large, is_too_long};
-use super::limits::{Limits, limit, peer_of};
+use super::limits::{Limits, Subjects, limit, peer_of};
+use super::protect::{protect, protect_status};
 use super::request_id::{REQUEST_ID, RequestIds};
+use super::reserve::Reserve;
 use super::slots::Slots;
 use crate::desk::Desk;
 use crate::ground::metrics::{Answers, Full};
@@ -28,11 +32,31 @@ pub(super) struct Edge {
     pub(super) desk: Arc<Desk>,
     /// Limits the requests of each address, if proxies were named.
     pub(super) limits: OnceLock<Limits>,
+    /// Limits those of each buyer, house and API key.
+    pub(super) subjects: Subjects,
     /// Limits the requests under way.
-    pub(super) slots: Arc<Slots>,
+    slots: Arc<Slots>,
+    reserve: Reserve,
+    /// The other sites whose scripts may ask, if any were named.
+    pub(super) cors: OnceLock<Cors>,
     pub(super) ids: RequestIds,
     /// Counts the statuses that are answered at once.
     pub(super) statuses: OnceLock<Answers>,
+}
+
+impl Edge {
+    pub(super) fn new(desk: Arc<Desk>) -> Self {
+        Self {
+            limits: OnceLock::new(),
+            subjects: Subjects::default(),
+            slots: Slots::new(desk.config.requests_max),
+            reserve: Reserve::beside(desk.config.requests_max),
+            cors: OnceLock::new(),
+            ids: RequestIds::new(desk.ids.draw()),
+            statuses: OnceLock::new(),
+            desk,
+        }
+    }
 }
 
 /// Gives the request an id, a slot and a time limit; writes problems, logs and metrics.
@@ -57,7 +81,12 @@ pub(super) async fn pass(State(edge): State<Arc<Edge>>, request: Request, next: 
     let reader = pages::problem::is_wanted(request.uri(), request.headers())
         .then(|| (request.uri().clone(), request.headers().clone()));
     let id: Arc<str> = request_id.to_str().unwrap_or_default().into();
-    let mut response = on_behalf_of(id, handle(&edge, request, next).instrument(span.clone())).await;
+    let (is_call, sharing) =
+        (request.uri().path().starts_with("/api/"), edge.cors.get().and_then(|it| it.of(&request)));
+    let mut response = match sharing.as_ref().and_then(Sharing::preflight) {
+        Some(response) => response,
+        None => on_behalf_of(id, handle(&edge, request, next).instrument(span.clone())).await,
+    };
 
     if let Some(problem) = response.extensions_mut().remove::<Problem>() {
         let problem = problem.come_again(|| desk.returns.next_secs());
@@ -76,6 +105,14 @@ pub(super) async fn pass(State(edge): State<Arc<Edge>>, request: Request, next: 
         }
     }
     response.headers_mut().insert(REQUEST_ID, request_id);
+    if *route == *at_once::ROUTE && response.status() == StatusCode::OK {
+        protect_status(response.headers_mut());
+    } else {
+        protect(desk, is_call, response.headers_mut());
+    }
+    if let Some(sharing) = sharing {
+        sharing.tell(response.headers_mut());
+    }
     let (status, took) = (response.status(), started.elapsed());
     desk.metrics.answered(method.as_str(), &route, status.as_u16(), took);
     let _entered = span.enter();
@@ -87,12 +124,18 @@ pub(super) async fn pass(State(edge): State<Arc<Edge>>, request: Request, next: 
     response
 }
 
-async fn handle(Edge { desk, limits, slots, .. }: &Edge, request: Request, next: Next) -> Response {
+async fn handle(Edge { desk, limits, subjects, slots, reserve, .. }: &Edge, request: Request, next: Next) -> Response {
     if is_too_long(&request) {
         return head_too_large().into_response();
     }
     let _counted = desk.metrics.in_flight();
-    let _slot = match slots.take(request.uri().path()) {
+    let mut slot = slots.take(request.uri().path());
+    if let Err(full) = slot {
+        // In a box, so that other requests do not carry its size.
+        let reserved = reserve.take(desk, request.method(), request.uri().path(), request.headers()).boxed();
+        slot = reserved.await.ok_or(full);
+    }
+    let _slot = match slot {
         Ok(slot) => slot,
         Err(full) => {
             desk.metrics.shed(full);
@@ -103,7 +146,7 @@ async fn handle(Edge { desk, limits, slots, .. }: &Edge, request: Request, next:
             return Problem::new(Code::Overloaded, detail).into_response();
         }
     };
-    let answer = AssertUnwindSafe(limit(desk, limits.get(), request, next)).catch_unwind();
+    let answer = AssertUnwindSafe(limit(desk, limits.get(), subjects, request, next)).catch_unwind();
     match tokio::time::timeout(desk.config.request_timeout, answer).await {
         Ok(Ok(response)) => plain_problem(response),
         Ok(Err(panic)) => {

@@ -3,9 +3,7 @@
 use super::edge::Edge;
 use super::limits::Limits;
 use super::limits::Proxies;
-use super::request_id::RequestIds;
 use super::router::router;
-use super::slots::Slots;
 use crate::desk::{Desk, bring_rounds};
 use crate::drand::Sources;
 use crate::ground::config::GatewayConfig;
@@ -15,7 +13,7 @@ use crate::http::origin::NotAnOrigin;
 use axum::Router;
 use parking_lot::Mutex;
 use sha2::{Digest, Sha256};
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::Cluster;
 use vestibule_cluster::admin::Admin;
@@ -87,13 +85,11 @@ impl Gateway {
         ids: Arc<dyn IdSource>,
         payments: Arc<dyn PaymentProvider>,
     ) -> Self {
-        let slots = Slots::new(config.requests_max);
         let desk = Arc::new(Desk::new(config, cluster, clock, ids));
         if payments.takes_money() {
             desk.set_accounts(Accounts::only(DIRECT, Arc::new(Direct(payments))));
         }
-        let (ids, statuses) = (RequestIds::new(desk.ids.draw()), OnceLock::new());
-        let edge = Arc::new(Edge { desk: Arc::clone(&desk), limits: OnceLock::new(), slots, ids, statuses });
+        let edge = Arc::new(Edge::new(Arc::clone(&desk)));
         Self { desk, edge, drand: Arc::default() }
     }
 

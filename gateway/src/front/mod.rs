@@ -1,17 +1,24 @@
 //! The front door: connections, what every request passes, and the [`Gateway`] that puts all floors together.
 //!
-//! `head`, `request_id`, `slots`, `limits`: what is checked of every request. `edge`: does so, and writes problems and
-//! metrics. `at_once`: answers the status of a line. `router`: the faces behind the edge. `gateway`: the handle of the process. `connection`: accepts connections,
+//! `head`, `request_id`, `slots` with `reserve`, `limits`, `shown`: what is checked of every request. `cors`, `protect`: the
+//! headers of every answer. `edge`: does all that, and writes problems and metrics.
+//! `at_once`: answers the status of a line. `router`: the faces behind the edge. `gateway`: the handle of the process,
+//! with `crowds`. `connection`: accepts connections,
 //! bounds what each may cost, and closes them without losing a response.
 
 mod at_once;
 mod connection;
+mod cors;
+mod crowds;
 mod edge;
 mod gateway;
 mod head;
 mod limits;
+mod protect;
 mod request_id;
+mod reserve;
 mod router;
+mod shown;
 mod slots;
 
 pub use connection::serve;

@@ -137,7 +137,7 @@ impl Metrics {
         let shed = Counter::default();
         registry.register("requests_shed", "Requests turned away because too many were under way", shed.clone());
         let limited = Counter::default();
-        registry.register("requests_limited", "Requests refused because their address sent too many", limited.clone());
+        registry.register("requests_limited", "Requests refused because their sender sent too many", limited.clone());
         let shed_from_share = Counter::default();
         let help = "Requests turned away because their show, or its group, had its share of the places";
         registry.register("requests_shed_from_share", help, shed_from_share.clone());

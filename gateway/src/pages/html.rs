@@ -6,7 +6,7 @@ use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 
 /// Two years: browsers that once came by https will not use http. Subdomains are left out: the house may have others.
-const HSTS: &str = "max-age=63072000";
+pub(crate) const HSTS: &str = "max-age=63072000";
 
 /// Marks a response that is a page already: whatever its status, it shows itself what is wrong.
 #[derive(Debug, Clone, Copy)]

@@ -56,8 +56,9 @@ mod visit;
 
 use crate::http::table::table;
 use axum::response::{IntoResponse, Redirect, Response};
-pub(crate) use html::Page;
+pub(crate) use html::{HSTS, Page};
 use http::{HeaderMap, Method, Uri};
+pub(crate) use line_forms::ADMITTED;
 
 table! {
     /// The pages and their forms.

@@ -15,6 +15,7 @@ mod choosing;
 mod colleagues;
 mod compact;
 mod console;
+mod crowds;
 mod demand;
 mod drafts;
 mod draws;

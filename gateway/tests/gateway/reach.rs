@@ -128,7 +128,8 @@ async fn a_crowd_for_a_healthy_show_leaves_others_a_way_in() {
     };
     let (crowd, other) = tokio::join!(crowd, others);
     assert_eq!(other, StatusCode::OK);
-    assert_eq!(crowd.iter().filter(|answer| answer.status == StatusCode::SERVICE_UNAVAILABLE).count(), 70);
+    // 30 of 40 slots, and 8 of the 10 that are kept for holds and orders.
+    assert_eq!(crowd.iter().filter(|answer| answer.status == StatusCode::SERVICE_UNAVAILABLE).count(), 62);
 }
 
 #[tokio::test(start_paused = true)]

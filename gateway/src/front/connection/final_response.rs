@@ -8,9 +8,10 @@
 
 use crate::front::edge::Edge;
 use crate::front::head::head_too_large;
+use crate::front::protect::protect;
 use crate::http::problem::Problem;
 use bytes::Bytes;
-use http::StatusCode;
+use http::{HeaderMap, StatusCode};
 use http_body_util::BodyExt;
 use hyper::body::{Body, Frame, Incoming, SizeHint};
 use std::io::{self, Write};
@@ -81,12 +82,16 @@ fn full_response(edge: &Edge, status: StatusCode) -> Vec<u8> {
     let id = edge.ids.fresh();
     let id = id.to_str().unwrap_or_default();
     let body = problem(status).body(id);
+    let mut headers = HeaderMap::new();
+    protect(&edge.desk, true, &mut headers);
+    let line = |(name, value): (_, &http::HeaderValue)| format!("{name}: {}\r\n", value.to_str().unwrap_or_default());
+    let protection: String = headers.iter().map(line).collect();
     let mut answer = Vec::with_capacity(body.len() + 256);
     // Writing to memory cannot fail.
     let _ = write!(
         answer,
         "HTTP/1.1 {status}\r\ncontent-type: application/problem+json\r\ncache-control: no-store\r\nx-request-id: {id}\r\n\
-         content-length: {}\r\nconnection: close\r\n\r\n{body}",
+         {protection}content-length: {}\r\nconnection: close\r\n\r\n{body}",
         body.len()
     );
     answer

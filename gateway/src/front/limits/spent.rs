@@ -1,4 +1,4 @@
-//! How much of its quota each address has spent.
+//! How much of its quota each address, or subject, has spent.
 //!
 //! An address regains its quota evenly, so one number says all: the time at which it will be whole again (the algorithm
 //! is known as GCRA). Once that has passed, the address can be forgotten. Most people send little, and are forgotten
@@ -9,8 +9,8 @@ use std::net::IpAddr;
 use std::time::Duration;
 use tokio::time::Instant;
 
-/// The time in which an address regains its whole quota.
-const WINDOW: Duration = Duration::from_secs(60);
+/// Nobody has to wait longer for a quota that was overdrawn.
+const DEBT_MAX: Duration = Duration::from_secs(24 * 60 * 60);
 /// The table has so many sets of so many addresses: 131,072, in 2 MB. The key of an address tells its set.
 const SETS: usize = 1 << SET_BITS;
 const SET_BITS: u32 = 14;
@@ -22,6 +22,8 @@ pub(super) struct Spent {
     salt: u64,
     /// The time in which an address regains one request.
     each: Duration,
+    /// The time in which it regains its whole quota.
+    window: Duration,
     began: Instant,
 }
 
@@ -42,28 +44,42 @@ pub(super) struct Refused {
 
 impl Spent {
     pub(super) fn new(per_minute: u32, salt: u64) -> Self {
+        Self::within(Duration::from_secs(60), per_minute, salt)
+    }
+
+    pub(super) fn within(window: Duration, quota: u32, salt: u64) -> Self {
         let sets = (0..SETS).map(|_| Mutex::default()).collect();
-        Self { sets, salt, each: WINDOW / per_minute, began: Instant::now() }
+        Self { sets, salt, each: window / quota, window, began: Instant::now() }
     }
 
     /// Refuses an address that has no request left.
-    pub(super) fn has_left(&self, address: IpAddr) -> Result<(), Refused> {
-        if self.take(address, 0)? == 0 { Err(Refused { left: 0, wait: self.each }) } else { Ok(()) }
+    pub(super) fn has_left(&self, key: u64) -> Result<(), Refused> {
+        let last = self.window - self.each;
+        self.spend(key, 0, last).map(drop)
+    }
+
+    /// Counts a request that was let in while others were under way, also if they have taken the last of the quota.
+    pub(super) fn charge(&self, key: u64) {
+        let _ = self.spend(key, 1, DEBT_MAX);
     }
 
     /// Takes so many requests from the quota of an address. Returns how many are left.
-    pub(super) fn take(&self, address: IpAddr, count: u32) -> Result<u64, Refused> {
-        let (key, now) = (key_of(address), self.began.elapsed());
+    pub(super) fn take(&self, key: u64, count: u32) -> Result<u64, Refused> {
+        self.spend(key, count, self.window)
+    }
+
+    fn spend(&self, key: u64, count: u32, spent_max: Duration) -> Result<u64, Refused> {
+        let now = self.began.elapsed();
         // Multiplying by this odd number (2^64 through the golden ratio) spreads neighbours.
         let set = (key ^ self.salt).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> (u64::BITS - SET_BITS);
         let mut set = self.sets[set as usize].lock();
         let known = set.iter().position(|entry| entry.key == key);
         let at = known.or_else(|| (0..SET_LEN).min_by_key(|&at| set[at].whole_at)).unwrap_or_default();
         let spent = known.map_or(Duration::ZERO, |at| set[at].whole_at.saturating_sub(now));
-        let left = |spent: Duration| (WINDOW.saturating_sub(spent).as_nanos() / self.each.as_nanos()) as u64;
+        let left = |spent: Duration| (self.window.saturating_sub(spent).as_nanos() / self.each.as_nanos()) as u64;
         let more = spent + self.each * count;
-        if more > WINDOW {
-            return Err(Refused { left: left(spent), wait: more - WINDOW });
+        if more > spent_max {
+            return Err(Refused { left: left(spent), wait: more - spent_max });
         }
         set[at] = Entry { key, whole_at: now + more };
         Ok(left(more))
@@ -72,7 +88,7 @@ impl Spent {
 
 /// An IPv4 address, or the network of 64 bits to which an IPv6 address belongs: a household gets at least that much. No
 /// IPv6 network has the keys of IPv4 addresses, since none begins with 31 zeros and a one.
-fn key_of(address: IpAddr) -> u64 {
+pub(super) fn key_of(address: IpAddr) -> u64 {
     match address {
         IpAddr::V4(address) => 1 << 32 | u64::from(address.to_bits()),
         IpAddr::V6(address) => (address.to_bits() >> 64) as u64,
@@ -85,8 +101,8 @@ mod tests {
     use std::net::Ipv4Addr;
     use tokio::time::advance;
 
-    fn at(text: &str) -> IpAddr {
-        text.parse().unwrap()
+    fn at(text: &str) -> u64 {
+        key_of(text.parse().unwrap())
     }
 
     #[tokio::test(start_paused = true)]
@@ -103,12 +119,21 @@ mod tests {
         assert_eq!(spent.take(at("203.0.113.9"), 1), Ok(59), "nobody saves up more than a minute");
     }
 
+    #[tokio::test(start_paused = true)]
+    async fn what_came_at_once_beyond_the_quota_is_paid_for_afterwards() {
+        let spent = Spent::new(60, 7);
+        (0..100).for_each(|_| spent.charge(1));
+        assert_eq!(spent.has_left(1), Err(Refused { left: 0, wait: Duration::from_secs(41) }));
+        advance(Duration::from_secs(41)).await;
+        assert_eq!(spent.has_left(1), Ok(()));
+    }
+
     #[test]
     fn a_network_of_64_bits_is_one_address() {
-        assert_eq!(key_of(at("2001:db8:1:2::1")), key_of(at("2001:db8:1:2:ffff::9")));
-        assert_ne!(key_of(at("2001:db8:1:2::1")), key_of(at("2001:db8:1:3::1")));
-        assert_ne!(key_of(at("203.0.113.9")), key_of(at("203.0.113.8")));
-        assert_ne!(key_of(at("0.0.0.1")), key_of(at("::1")));
+        assert_eq!(at("2001:db8:1:2::1"), at("2001:db8:1:2:ffff::9"));
+        assert_ne!(at("2001:db8:1:2::1"), at("2001:db8:1:3::1"));
+        assert_ne!(at("203.0.113.9"), at("203.0.113.8"));
+        assert_ne!(at("0.0.0.1"), at("::1"));
     }
 
     #[tokio::test(start_paused = true)]
@@ -121,7 +146,7 @@ mod tests {
             if number % 500 == 0 {
                 advance(Duration::from_millis(1)).await;
             }
-            assert!(spent.take(Ipv4Addr::from_bits(0x0a00_0000 + number).into(), 10).is_ok());
+            assert!(spent.take(key_of(Ipv4Addr::from_bits(0x0a00_0000 + number).into()), 10).is_ok());
         }
         let refused = spent.take(often, 1_500).expect_err("it has regained 1,000 requests");
         assert!((990..=1_010).contains(&refused.left), "{refused:?}");
