@@ -7,6 +7,7 @@ mod backup;
 mod cluster;
 mod compose;
 mod demo;
+mod described;
 mod disk_full;
 mod memory;
 mod metrics;

@@ -52,6 +52,7 @@ fn venues() -> Vec<Call> {
             .takes::<VenueInput>(json!({
                 "name": "Theatre Royal", "city": "London", "country": "GB", "timeZone": "Europe/London",
                 "plan": {
+                    "name": "Main hall",
                     "categories": [{"name": "Stalls", "color": "#8b1a1a"}],
                     "zones": [{"name": "Stalls", "position": {"x": 0, "y": 0}, "rows": [{
                         "row_number": "A", "position": {"x": 0, "y": 0}, "seats": [

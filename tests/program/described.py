@@ -1,0 +1,45 @@
+"""Hooks of schemathesis for `described.rs`: they let most requests get past the first look-up, and keep webhooks at home."""
+
+import json
+import os
+import random
+import re
+import uuid
+
+import schemathesis
+
+THINGS = json.loads(os.environ["VESTIBULE_THINGS"])
+# These get things of their own, so that the other calls still find theirs.
+ENDS_SOMETHING = re.compile(r"^DELETE |/(cancel|close|refunds|own-refunds|publish)$")
+OF_A_DRAFT = re.compile(r"^(PATCH|DELETE) /api/v1/showtimes/\{showtime\}$|/publish$")
+chance = random.Random(1)
+
+
+@schemathesis.hook
+def before_call(context, case, kwargs):
+    call = f"{case.method.upper()} {case.path}"
+    ids = dict(THINGS["doomed" if ENDS_SOMETHING.search(call) else "kept"])
+    if "/queue" in case.path:
+        ids["showtime"] = ids["line"]
+    elif OF_A_DRAFT.search(call):
+        ids["showtime"] = ids["draft"]
+    # One request in eight stays as it was made up.
+    if chance.random() >= 1 / 8:
+        case.path_parameters = {name: ids.get(name, value) for name, value in (case.path_parameters or {}).items()}
+        if "Idempotency-Key" in (case.headers or {}):
+            case.headers["Idempotency-Key"] = uuid.uuid4().hex
+        for members in (case.body, case.query):
+            if isinstance(members, dict):
+                members.update({f"{name}Id": id for name, id in ids.items() if f"{name}Id" in members})
+    # Always: the relay calls this address.
+    if re.search(r"^(POST|PATCH|PUT) /api/v1/webhook-endpoints(/\{endpoint\})?$", call):
+        case.body = {**(case.body if isinstance(case.body, dict) else {}), "url": THINGS["webhook"]}
+
+
+@schemathesis.check
+def code_conformance(context, response, case):
+    """Every call has a default answer, so any status fits. The code of a problem has to be listed too."""
+    if response.status_code >= 400 and "problem+json" in "".join(response.headers.get("content-type", [])):
+        answers, code = case.operation.definition.raw["responses"], response.json()["code"]
+        listed = (answers.get(status, {}).get("x-codes", []) for status in (str(response.status_code), "default"))
+        assert any(code in codes for codes in listed), f"{response.status_code} {code} is not described"
