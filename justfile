@@ -5,7 +5,7 @@ target := env("CARGO_TARGET_DIR", "target")
 default:
     @just --list
 
-# Everything that CI checks, one after the other.
+# Everything that CI checks, one after the other, and in full: `.ci/run` gives the longest checks smaller numbers.
 ci: fmt-check types unused test long sim loom fuzz guard deny package clippy
 
 # Formats the code.
@@ -41,6 +41,10 @@ long:
     cargo test --locked --test bad_days
     cargo test --locked --tests -- --ignored long_
 
+# Schemathesis against the demo, with many more requests than in `long`. `just described guest` is one caller. Not part of `ci`.
+described $VESTIBULE_CALLER="":
+    VESTIBULE_SCHEMATHESIS=full cargo test --locked --test program -- --ignored --nocapture described::
+
 # Optimised, the simulator is ten times as fast. Built one by one, the two would get other features and two builds of what they share.
 [private]
 optimised:
@@ -72,9 +76,9 @@ fuzz seconds="15":
 bad-days:
     VESTIBULE_BAD_DAYS=full cargo test --locked --test bad_days -- --nocapture
 
-# Tries every interleaving of the threads that share something, up to three preemptions.
-loom:
-    RUSTFLAGS="--cfg loom" LOOM_MAX_PREEMPTIONS=3 CARGO_TARGET_DIR=target/loom cargo test --locked --release -p vestibule-sync --test loom
+# Tries every interleaving of the threads that share something, up to so many preemptions.
+loom preemptions="3":
+    RUSTFLAGS="--cfg loom" LOOM_MAX_PREEMPTIONS={{preemptions}} CARGO_TARGET_DIR=target/loom cargo test --locked --release -p vestibule-sync --test loom
 
 # Licenses, banned crates and sources of all dependencies.
 deny:
