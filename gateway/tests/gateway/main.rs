@@ -5,6 +5,7 @@
 mod support;
 
 mod about;
+mod account_mails;
 mod accounts;
 mod amend;
 mod box_office;
@@ -15,6 +16,7 @@ mod choosing;
 mod colleagues;
 mod compact;
 mod console;
+mod crowds;
 mod demand;
 mod drafts;
 mod draws;
