@@ -57,7 +57,7 @@ where
 }
 
 /// The name and the bytes of a value, which must decode again.
-fn value_line<T: Serialize + DeserializeOwned + Debug + PartialEq>(value: T) -> String {
+pub(crate) fn value_line<T: Serialize + DeserializeOwned + Debug + PartialEq>(value: T) -> String {
     let bytes = codec::encode(&value);
     assert_eq!(codec::decode::<T>(&bytes).as_ref(), Ok(&value));
     format!("{} = {}", name_of(&value), hex(&bytes))

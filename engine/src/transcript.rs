@@ -101,7 +101,8 @@ fn after(refusal: &Refusal) -> Option<Refusal> {
         Refusal::VenueTaken => Some(Refusal::ShowtimeCanceled),
         Refusal::ShowtimeCanceled => Some(Refusal::NotLeased),
         Refusal::NotLeased => Some(Refusal::NoSuchDelivery),
-        Refusal::NoSuchDelivery => None,
+        Refusal::NoSuchDelivery => Some(Refusal::Denied(crate::Denial::NotEligible)),
+        Refusal::Denied(_) => None,
     }
 }
 

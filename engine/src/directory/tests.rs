@@ -18,6 +18,7 @@ mod people;
 pub(crate) mod precedence;
 mod script;
 mod settings;
+mod staff;
 
 use super::rows::DirectoryLoader;
 use super::*;

@@ -39,9 +39,9 @@ pub(super) fn begin_session(
     check_text("device", &device, 0, 60)?;
     let sessions = &mut account.sessions;
     // Whoever knows only the password must not push out those who have shown the code too.
-    let weakest = (0..sessions.len()).min_by_key(|&at| (sessions[at].strength != Strength::Half, sessions[at].used_at));
-    if let Some(at) = weakest.filter(|_| sessions.len() >= SESSIONS_MAX) {
-        sessions.remove(at);
+    while sessions.len() >= SESSIONS_MAX + usize::from(strength == Strength::Half) {
+        let weight = |at: &usize| (sessions[*at].strength != Strength::Half, sessions[*at].used_at);
+        sessions.remove((0..sessions.len()).min_by_key(weight).unwrap_or(0));
     }
     sessions.push(Session { id, secret, strength, device, began_at: now, proved_at: now, used_at: now });
     if let Some(former) = former.filter(|former| !account.formers.contains(former)) {
@@ -84,7 +84,7 @@ impl Account {
                 self.is_confirmed = true;
             }
             AccountChange::SetPassword(password, kept) => {
-                self.session_mut(*kept)?;
+                self.check_session(*kept)?;
                 mail = self.set_password(password, Some(*kept));
             }
             AccountChange::WantAddress(email) => {
@@ -108,12 +108,14 @@ impl Account {
                 self.must_last().map_err(|_| Denial::LastWay)?;
             }
             AccountChange::SetAuthenticator(authenticator, session) => {
+                self.check_session(*session)?;
                 self.authenticator.clone_from(authenticator);
                 mail = self.factors_changed(authenticator.as_ref().map(|_| *session), now)?;
             }
             AccountChange::AddPasskey(passkey, session) => {
                 check_text("device", &passkey.device, 0, 60)?;
                 check_room("bytes of a passkey", passkey.key.len(), 2_049)?;
+                self.check_session(*session)?;
                 self.passkeys.retain(|other| other.id != passkey.id);
                 check_room("passkeys of the account", self.passkeys.len(), PASSKEYS_MAX)?;
                 self.passkeys.push(Passkey { added_at: now, ..passkey.clone() });
@@ -124,7 +126,7 @@ impl Account {
                 mail = self.factors_changed(None, now)?;
             }
             AccountChange::SetRecovery(codes) => {
-                check_room("recovery codes", codes.len(), RECOVERY_MAX + 1)?;
+                check_room("recovery codes", codes.len(), RECOVERY_MAX + 1).and(self.must_last())?;
                 self.recovery.clone_from(codes);
             }
             AccountChange::Adopted(former) => self.formers.retain(|other| other != former),
@@ -142,6 +144,11 @@ impl Account {
         self.sessions.iter_mut().find(|session| session.id == id).ok_or(Denial::SessionOver)
     }
 
+    /// Refuses a session that has ended, or that still owes its code.
+    fn check_session(&mut self, id: u64) -> Result<(), Denial> {
+        if self.session_mut(id)?.strength == Strength::Half { Err(Denial::Credentials) } else { Ok(()) }
+    }
+
     fn sign_in(
         &mut self,
         proof: &Proof,
@@ -149,8 +156,9 @@ impl Account {
         new: &NewSession,
         now: Timestamp,
     ) -> Result<(), Refusal> {
-        if self.session_mut(new.id).is_ok() {
-            return Ok(());
+        // A repetition is not checked again, since its link or code is used up. So it has to bring the same secret.
+        if let Ok(session) = self.session_mut(new.id) {
+            return if session.secret == new.secret { Ok(()) } else { Err(Denial::Credentials.into()) };
         }
         let holds = match *proof {
             Proof::Password(salt) => self.password.as_ref().is_some_and(|password| password.salt == salt),

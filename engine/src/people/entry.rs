@@ -159,7 +159,7 @@ pub enum PeopleQuery {
     Gate(ShowtimeId),
     /// The id under which an account has something: its own, or that of a former self.
     Acting(UserId, Thing),
-    /// The showtimes in which somebody has or had something, 200 at most.
+    /// The showtimes in which somebody has or had something: the newest 200.
     Traces(UserId),
     /// The newest 200 orders with an address.
     Orders(ExactAddress),

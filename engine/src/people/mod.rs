@@ -14,7 +14,7 @@ pub(crate) mod register;
 pub(crate) mod roster;
 mod team;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 
 pub use account::*;
 pub use entry::*;

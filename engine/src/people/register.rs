@@ -174,8 +174,10 @@ impl Register {
             formers: Vec::new(),
         };
         begin_session(&mut account, &ask.session, Strength::Single, now)?;
-        if self.account(ask.user, now).is_some() {
-            return Ok(None);
+        // Whoever is told that it is done gets tokens for the account.
+        if let Some(known) = self.account(ask.user, now) {
+            let is_repeated = known.session(ask.session.id, now).is_some_and(|it| it.secret == ask.session.secret);
+            return if is_repeated { Ok(None) } else { Err(Refusal::AlreadyExists) };
         }
         let (mut address, mut mail) = (self.address(key, now), None);
         match account.ends_at() {

@@ -60,7 +60,12 @@ fn erasure_key(at: Timestamp, erasure: Erasure) -> [u64; 3] {
 }
 
 fn check_key(key: &TokenKey) -> Result<(), Refusal> {
-    check_text("kid", &key.kid, 1, 64).and(check_room("bytes of a key", key.der.len(), 8_193))
+    check_text("kid", &key.kid, 1, 64)?;
+    if (1..=8_192).contains(&key.der.len()) {
+        Ok(())
+    } else {
+        Err(Refusal::out_of_bounds("der", "not 1 to 8192 bytes"))
+    }
 }
 
 fn check_operator(private: &TokenKey, public: &OperatorKey) -> Result<(), Refusal> {
@@ -117,6 +122,12 @@ impl Roster {
         }
         if ask.expected_version != around.keys_version {
             return Err(Refusal::VersionMismatch { expected: ask.expected_version, actual: around.keys_version });
+        }
+        // A token names its key, so no name may stand for two.
+        let known = around.keys.iter().chain(common.former.iter().map(|former| &former.key)).map(|key| &key.kid);
+        let mut kids: BTreeSet<&String> = known.chain(common.operators.iter().map(|key| &key.kid)).collect();
+        if !ask.keys.iter().map(|key| &key.kid).chain([&public.kid]).all(|kid| kids.insert(kid)) {
+            return Err(Refusal::InUse);
         }
         let until = now + ask.overlap.unwrap_or_default();
         common.former.extend(around.keys.iter().map(|key| FormerKey { key: key.clone(), trusted_until: until }));
@@ -187,6 +198,7 @@ impl Roster {
         let mut team = before.cloned().unwrap_or_default();
         team.invitations.retain(|_, invitation| now < invitation.ends_at);
         let has_admin = |team: &Team| team.members.values().any(|member| member.rank == Rank::Admin);
+        team.check_actor(by, change)?;
         let said = team.change(by, change, now)?;
         if before.is_some_and(has_admin) && !has_admin(&team) && !team.is_closed {
             return Err(Denial::LastAdmin.into());
@@ -301,6 +313,19 @@ impl Roster {
 }
 
 impl Team {
+    /// A gateway learns of a removal some seconds late. In that time nobody may make themselves a way back in.
+    fn check_actor(&self, by: &Actor, change: &TeamChange) -> Result<(), Refusal> {
+        let Actor::Person(user, _) = by else { return Ok(()) };
+        let rank = self.members.get(user).map(|member| member.rank);
+        let may = match change {
+            TeamChange::Invite(..) | TeamChange::SetRank(..) => rank == Some(Rank::Admin),
+            TeamChange::Remove(other) if other != user => rank == Some(Rank::Admin),
+            TeamChange::AddKey(..) => rank.is_some(),
+            _ => true,
+        };
+        if may { Ok(()) } else { Err(Refusal::NoSuchUser) }
+    }
+
     fn change(&mut self, by: &Actor, change: &TeamChange, now: Timestamp) -> Result<Said, Refusal> {
         let said = |action, detail: &[&str]| Some((action, detail.iter().map(|&word| word.to_owned()).collect()));
         Ok(match change {

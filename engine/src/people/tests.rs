@@ -1,1 +1,122 @@
-//! Accounts and teams.
+//! The rules of accounts, teams and keys, on the machines themselves. After every command the rows must load again
+//! as the same state, and a refused one must have changed none.
+
+mod accounts;
+mod golden;
+mod teams;
+
+use crate::*;
+
+const HOME: GroupId = GroupId(7);
+const MINUTE: u64 = 60_000;
+const DAY: u64 = 24 * 60 * MINUTE;
+
+pub(crate) fn account_id(number: u128) -> UserId {
+    UserId::of_account(HOME, number)
+}
+
+/// With password 1 and session 1.
+pub(crate) fn registration(number: u128, email: &str) -> Registration {
+    let wishes = Wishes { name: "Ann".into(), language: LanguageCode::USUAL, reminders: true, messages: false };
+    Registration {
+        user: account_id(number),
+        wishes,
+        origin: Origin::Typed(email.into(), password(1)),
+        session: session(1),
+    }
+}
+
+pub(crate) fn api_key(ends_at: Timestamp) -> ApiKey {
+    let (showtimes, redirect_uris) = (vec![ShowtimeId(3)], vec!["u".into()]);
+    ApiKey { name: "shop".into(), hash: [1; 32], scopes: 5, showtimes, redirect_uris, ends_at, used_at: None }
+}
+
+/// From this version to keys that are named after it.
+pub(crate) fn turn(version: u64, overlap: Option<Millis>) -> TurnKeys {
+    let key = |name, algorithm| TokenKey {
+        kid: format!("{name}{version}"),
+        algorithm,
+        der: vec![1],
+        created_at: Timestamp(2),
+    };
+    let public = OperatorKey { kid: format!("o{version}"), modulus: vec![3], exponent: vec![4], trusted_until: None };
+    let keys = vec![key("r", KeyAlgorithm::Rs256), key("e", KeyAlgorithm::Ed25519)];
+    TurnKeys { expected_version: version, keys, operator: (key("o", KeyAlgorithm::Rs256), public), overlap }
+}
+
+fn password(salt: u8) -> PasswordHash {
+    PasswordHash { memory: 19_456, passes: 2, salt: [salt; 16], hash: [9; 32] }
+}
+
+/// Its first token is 100.
+fn session(id: u64) -> NewSession {
+    NewSession { id, secret: 100, device: "phone".into(), former: None }
+}
+
+fn stored(version: u64) -> Result<Outcome, Refusal> {
+    Ok(Outcome::Stored { version })
+}
+
+fn denied(denial: Denial) -> Result<Outcome, Refusal> {
+    Err(denial.into())
+}
+
+/// A machine that is rebuilt from its drained rows after every command.
+struct Bench<M> {
+    machine: M,
+    group: GroupId,
+    stored: DirtyRows,
+    now: u64,
+}
+
+impl<M: StateMachine> Bench<M> {
+    fn of(group: GroupId) -> Self {
+        Self { machine: M::new(group), group, stored: DirtyRows::default(), now: MINUTE }
+    }
+
+    fn wait(&mut self, millis: u64) {
+        self.now += millis;
+        self.machine.apply(Timestamp(self.now), &[]);
+    }
+
+    fn ask(&mut self, command: M::Command) -> Result<Outcome, Refusal> {
+        self.wait(0);
+        let before = self.machine.rows();
+        let result = self.machine.apply(Timestamp(self.now), &[Envelope { request: None, command }]).remove(0).result;
+        assert!(result.is_ok() || self.machine.rows() == before, "{result:?} has left a trace");
+        self.stored.merge(self.machine.drain_dirty());
+        let rows =
+            self.stored.0.iter().filter_map(|(key, value)| Some(Row { key: key.clone(), value: value.clone()? }));
+        let loaded = M::load(self.group, rows).unwrap();
+        assert_eq!(loaded.rows(), self.machine.rows());
+        loaded.audit().unwrap();
+        self.machine = loaded;
+        result
+    }
+}
+
+#[test]
+fn keys_and_roles_that_hold_everywhere_are_for_operators() {
+    let staff = |command| DirectoryCommand::Staff(Box::new(command));
+    let (by, user, expected_version, (private, public)) = (UserId(1), UserId(2), None, turn(0, None).operator);
+    let grant = |organisation| {
+        DirectoryCommand::GrantRole(GrantRole { by, user, expected_version, organisation, role: Role::Admin })
+    };
+    let revoke = |organisation| DirectoryCommand::RevokeRole(RevokeRole { by, user, expected_version, organisation });
+    let house = OrganisationId(1);
+    for (command, is_for_operators) in [
+        (staff(StaffCommand::TurnKeys(turn(0, None))), true),
+        (staff(StaffCommand::PutOperatorKey(private, public)), true),
+        (DirectoryCommand::RotateTokenKey(RotateTokenKey { expected_version, add: None, retire: None }), true),
+        (grant(None), true),
+        (revoke(None), true),
+        (grant(Some(house)), false),
+        (revoke(Some(house)), false),
+        (staff(StaffCommand::FixAccountGroups), false),
+        (staff(StaffCommand::Team(house, Actor::Operator, TeamChange::SetClosed(true))), false),
+    ] {
+        assert_eq!(command.is_for_operators(), is_for_operators, "{command:?}");
+    }
+    assert!(DirectoryQuery::Staff(StaffQuery::OperatorKey).is_for_operators());
+    assert!(!DirectoryQuery::Staff(StaffQuery::Keys).is_for_operators());
+}

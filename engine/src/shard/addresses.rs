@@ -76,9 +76,11 @@ impl Shard {
     pub(super) fn move_address(&mut self, id: OrderId, email: &str) {
         let places = places_of(self.order_mut(id));
         self.change_address(id, |taken| taken - places);
-        let before = std::mem::replace(&mut self.order_mut(id).email, email.to_owned());
-        self.people.index_order(id.counter(), &before, false);
-        self.people.index_order(id.counter(), email, true);
+        let order = self.orders.get_mut(id.counter()).expect("the caller found the order");
+        let house = self.showtimes[&order.showtime].organisation();
+        self.people.index_order(order, house, false);
+        email.clone_into(&mut order.email);
+        self.people.index_order(order, house, true);
         self.change_address(id, |taken| taken + places);
     }
 

@@ -150,7 +150,7 @@ impl Shard {
         if !are_free || !order.places.areas.iter().all(fits) {
             return Err("the seats were gone");
         }
-        let taken = showtime.buyers.get(&order.user).map_or(0, |buyer| buyer.taken);
+        let taken = self.taken_by_family(showtime, order.user);
         if taken.saturating_add(count(&order.places)) > showtime.sale().seats_per_buyer_max {
             return Err("the buyer has as many seats as the sale allows");
         }

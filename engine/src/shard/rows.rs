@@ -261,7 +261,7 @@ impl Shard {
                 buyer.taken = buyer.taken.saturating_add(count(&order.places));
             }
             showtime.orders.push(counter);
-            self.people.index_order(counter, &order.email, true);
+            self.people.index_order(order, showtime.organisation(), true);
         }
         for (counter, entry) in self.entries.iter() {
             let showtime = self.showtimes.get_mut(&entry.showtime);

@@ -166,6 +166,10 @@ impl Waitlist {
         found
     }
 
+    pub(super) fn has(&self, user: UserId) -> bool {
+        self.by_user.contains_key(&user)
+    }
+
     pub(super) fn len(&self) -> usize {
         self.ranks.len()
     }
@@ -273,11 +277,6 @@ impl Showtime {
         fitting.next().map(|(_, area)| Places { seats: SeatList::new(), areas: vec![(AreaId(area), wish.quantity)] })
     }
 
-    /// Whether a buyer may have `quantity` more.
-    fn may_take(&self, user: UserId, quantity: u32) -> bool {
-        self.may_take_beside(self.taken_by(user), quantity)
-    }
-
     /// Whether a buyer who has `taken` places may have `quantity` more.
     fn may_take_beside(&self, taken: u32, quantity: u32) -> bool {
         quantity <= self.sale().seats_per_hold_max && taken.saturating_add(quantity) <= self.sale().seats_per_buyer_max
@@ -320,8 +319,12 @@ impl Shard {
         if !showtime.offers() {
             return Err(self.wrong_queue_state(ask.showtime));
         }
-        if !showtime.may_take(ask.user, ask.quantity) {
-            let taken = showtime.taken_by(ask.user);
+        if !showtime.has_place(ask.user) {
+            self.check_gate(ask.showtime, ask.user)?;
+        }
+        self.check_one_place(ask.user, |other| showtime.waitlist.has(other))?;
+        let taken = self.taken_by_family(showtime, ask.user);
+        if !showtime.may_take_beside(taken, ask.quantity) {
             return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
         }
         // While offers are due, free seats are for the waitlist and not for the line.
@@ -461,12 +464,19 @@ impl Shard {
                     self.set_offers_due(id, Some(self.state.now + OFFERS_STEP));
                     break;
                 }
-                showtime.remember_best(wish.quantity);
-                let places = showtime.satisfy(wish).expect("there is room for it");
                 self.offers_left -= 1;
                 let offer = OfferId::new(self.state.group, counter);
-                let entry = self.entries.get(counter).expect("it was found just now");
-                let user = entry.user;
+                let user = self.entries.get(counter).expect("it was found just now").user;
+                // The waitlist knows only what one id has. An entry ends if the buyer has too much under the others.
+                let showtime = &self.showtimes[&id];
+                if !showtime.may_take_beside(self.taken_by_family(showtime, user), wish.quantity) {
+                    self.remove_entry(counter);
+                    events.push(id, Event::WaitlistExpired { entry: offer, user });
+                    continue;
+                }
+                let showtime = self.showtime_mut(id);
+                showtime.remember_best(wish.quantity);
+                let places = showtime.satisfy(wish).expect("there is room for it");
                 let ttl = self.showtimes[&id].sale().hold_ttl;
                 let hold = self.make_hold(id, user, None, places.clone(), ttl, events);
                 self.holds.get_mut(hold.counter()).expect("it was made just now").offer = Some(offer);

@@ -25,6 +25,8 @@ impl Model {
             DirectoryQuery::Organisations,
             DirectoryQuery::Nodes,
             DirectoryQuery::Placements,
+            DirectoryQuery::Staff(StaffQuery::Keys),
+            DirectoryQuery::Staff(StaffQuery::Memberships(UserId(1))),
             DirectoryQuery::Events(EventFilter::default()),
             DirectoryQuery::Events(filter(dice)),
             DirectoryQuery::Events(filter(dice)),
@@ -51,6 +53,7 @@ impl Model {
                 DirectoryQuery::Billing(id),
             ]
         }));
+        questions.extend(self.sign_ins.keys().map(|hash| DirectoryQuery::Staff(StaffQuery::OperatorSession(*hash))));
         questions.extend(self.renamed.iter().map(|(draft, _)| DirectoryQuery::Succession(*draft)));
         let any = self.showtimes.get(dice.below(self.showtimes.len() as u64 + 1) as usize);
         questions.push(DirectoryQuery::Company(any.map_or(unknown, |record| record.showtime)));
@@ -108,6 +111,7 @@ impl Model {
             DirectoryQuery::TokenKeys => {
                 DirectoryAnswer::TokenKeys { version: self.keys_version, keys: self.keys.clone() }
             }
+            DirectoryQuery::Staff(query) => DirectoryAnswer::Staff(self.answer_staff(query)),
             DirectoryQuery::PassKeys => DirectoryAnswer::PassKeys(self.pass_keys.clone()),
             DirectoryQuery::Organisation(id) => {
                 let found = self.organisations.iter().find(|record| record.organisation == *id);

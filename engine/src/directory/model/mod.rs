@@ -3,7 +3,7 @@
 //! machine must equal those of the model.
 //!
 //! The commands are sorted by topic into [`catalogue`], [`drafts`], [`overlap`], [`amend`], [`settings`], [`people`],
-//! [`cluster`], [`groups`] and [`group`]. In tests, `answers` answers queries, and `random` plays random commands to machine and
+//! [`staff`], [`cluster`], [`groups`] and [`group`]. In tests, `answers` answers queries, and `random` plays random commands to machine and
 //! model side by side.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
@@ -22,6 +22,7 @@ mod people;
 #[cfg(test)]
 mod random;
 mod settings;
+mod staff;
 
 use crate::bounds::Bounds;
 use crate::*;
@@ -96,6 +97,8 @@ pub struct Model {
     /// New showtimes get higher numbers than this.
     showtimes_made: u64,
     pub(super) users: Vec<UserRecord>,
+    /// The machine's own: `people/tests` has its rules.
+    roster: crate::people::roster::Roster,
     pub(super) nodes: BTreeMap<NodeNumber, NodeRecord>,
     pub(super) placements: BTreeMap<GroupId, PlacementRecord>,
     /// Remembered requests, oldest first.
@@ -185,6 +188,7 @@ impl Model {
             setting_changes: Vec::new(),
             showtimes_made: 0,
             users: Vec::new(),
+            roster: Default::default(),
             nodes: BTreeMap::new(),
             placements: BTreeMap::new(),
             answered: Vec::new(),
@@ -226,6 +230,7 @@ impl Model {
             Self::execute_amend,
             Self::execute_settings,
             Self::execute_groups,
+            Self::execute_staff,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))

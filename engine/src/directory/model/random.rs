@@ -13,6 +13,10 @@ use crate::*;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 
+/// This command has runs of its own, with these seeds.
+const STAFF: &str = "Staff";
+const STAFF_SEEDS: std::ops::Range<u64> = 10_000..10_040;
+
 /// One move of a run.
 #[derive(Debug, Clone)]
 enum Move {
@@ -263,11 +267,14 @@ struct Maker {
 impl Maker {
     fn new(seed: u64, is_long: bool) -> Self {
         let mut dice = Dice::new(seed);
-        let samples = commands::samples();
+        let (staff, samples): (Vec<_>, Vec<_>) = commands::samples().into_iter().partition(|it| name_of(it) == STAFF);
         let mut kinds = samples.clone();
         for _ in 0..dice.below(5) {
             let liked = dice.pick(&samples);
             kinds.extend(vec![liked; 15]);
+        }
+        if seed >= STAFF_SEEDS.start {
+            kinds.extend(vec![staff[0].clone(); 60]);
         }
         let mut planned = Vec::new();
         if is_long {
@@ -411,7 +418,7 @@ fn half(number: u64) {
         run(seed, count, &mut tally);
     }
     assert!(tally.commands >= 50_000, "{} commands", tally.commands);
-    assert_eq!(tally.granted.len(), variants::<DirectoryCommand>().len(), "commands granted: {:?}", tally.granted);
+    assert_eq!(tally.granted.len() + 1, variants::<DirectoryCommand>().len(), "commands granted: {:?}", tally.granted);
     assert!(tally.granted.values().all(|&count| count >= 100), "some were hardly granted: {:?}", tally.granted);
     // All but the two for copies of the catalogue.
     assert_eq!(tally.questions.len() + 2, variants::<DirectoryQuery>().len(), "questions: {:?}", tally.questions);
@@ -424,7 +431,7 @@ fn half(number: u64) {
     assert!(reused.map(|(_, count)| count).sum::<u64>() >= 50, "{:?}", tally.refused);
     let hardly: Vec<_> = precedence::reasons()
         .into_iter()
-        .filter(|reason| tally.refused.get(reason).is_none_or(|&count| count < 5))
+        .filter(|reason| reason.0 != STAFF && tally.refused.get(reason).is_none_or(|&count| count < 5))
         .collect();
     assert!(hardly.is_empty(), "hardly refused: {hardly:?} of {:?}", tally.refused);
     assert_eq!(tally.events.len(), 19, "facts: {:?}", tally.events);
@@ -439,4 +446,14 @@ fn machine_and_model_agree_1() {
 #[test]
 fn machine_and_model_agree_2() {
     half(1);
+}
+
+#[test]
+fn machine_and_model_agree_on_staff() {
+    let mut tally = Tally::default();
+    STAFF_SEEDS.for_each(|seed| run(seed, 150, &mut tally));
+    assert!(tally.granted[STAFF] >= 500 && tally.restarts >= 100, "{tally:?}");
+    for refusal in ["Denied", "InUse", "NoSuchOrganisation", "NoSuchSignIn", "NoSuchUser", "VersionMismatch"] {
+        assert!(tally.refused.contains_key(&(STAFF.into(), refusal.into())), "never {refusal}: {:?}", tally.refused);
+    }
 }

@@ -8,7 +8,7 @@ use crate::precedence::name_of;
 use crate::transcript::{is_told, lines, refusals};
 use std::collections::BTreeMap;
 
-const TRANSCRIPTS: [&str; 9] = [
+const TRANSCRIPTS: [&str; 10] = [
     include_str!("amend.rs"),
     include_str!("catalogue.rs"),
     include_str!("cluster.rs"),
@@ -18,6 +18,7 @@ const TRANSCRIPTS: [&str; 9] = [
     include_str!("overlap.rs"),
     include_str!("people.rs"),
     include_str!("settings.rs"),
+    include_str!("staff.rs"),
 ];
 
 /// Verbs by the name of their command.

@@ -192,6 +192,7 @@ fn show(answer: &DirectoryAnswer) -> String {
             format!("venue{venue} of org{organisation} {name}|{city}|{country} map {seat_map_version}, {areas} areas, v{version}")
         }),
         DirectoryAnswer::PassKeys(keys) => show_pass_keys(keys),
+        DirectoryAnswer::Staff(answer) => format!("{answer:?}"),
         DirectoryAnswer::VenueDetails(venue) => venue.as_ref().map_or("none".into(), |venue| {
             let VenueDetails { venue, organisation, name, city, country, time_zone } = &**venue;
             let (venue, organisation) = (venue.0, organisation.0);

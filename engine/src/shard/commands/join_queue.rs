@@ -33,7 +33,7 @@ impl Shard {
         if !passes && keeps_place.is_none() {
             self.check_gate(ask.showtime, ask.user)?;
         }
-        self.check_one_place(showtime, ask.user)?;
+        self.check_one_place(ask.user, |other| showtime.has_place(other))?;
         let (max, taken) = (showtime.sale().seats_per_buyer_max, self.taken_by_family(showtime, ask.user));
         if comes_again && taken >= max {
             return Err(Refusal::BuyerLimit { max, taken });

@@ -57,7 +57,7 @@ impl Shard {
         showtime.buyers.get_mut(&order.user).expect("a buyer with a hold is known").orders.push(id);
         showtime.orders.push(id.counter());
         self.orders.insert(id.counter(), order.clone());
-        self.people.index_order(id.counter(), &order.email, true);
+        self.people.index_order(&order, self.showtimes[&order.showtime].organisation(), true);
         self.change_address(id, |taken| taken + count(&order.places));
 
         let (user, places, total) = (order.user, order.places.clone(), order.total);

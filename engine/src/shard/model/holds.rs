@@ -252,11 +252,14 @@ impl Model {
         let mut places = named(show, &ask.choice)?;
         let ticket = self.admitted(id, ask.user, ask.ticket, ask.channel.is_some())?;
         let sale = &show.sale;
+        if !show.has_line() && ask.channel.is_none() && !self.has_passed(id, ask.user) {
+            return Err(Denial::NotEligible.into());
+        }
         let wanted = if let SeatChoice::Best(best) = &ask.choice { best.quantity } else { size(&places) };
         if wanted > sale.seats_per_hold_max {
             return Err(Refusal::TooManySeats { max: sale.seats_per_hold_max });
         }
-        let taken = self.taken(id, ask.user);
+        let taken = self.taken_by_family(id, ask.user);
         if taken + wanted > sale.seats_per_buyer_max {
             return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
         }
@@ -434,7 +437,7 @@ impl Model {
             if size(&kept) + wanted > sale.seats_per_hold_max {
                 return Err(Refusal::TooManySeats { max: sale.seats_per_hold_max });
             }
-            let taken = self.taken(id, ask.user);
+            let taken = self.taken_by_family(id, ask.user);
             if taken - size(&back) + wanted > sale.seats_per_buyer_max {
                 return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
             }

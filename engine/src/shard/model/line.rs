@@ -8,7 +8,7 @@ impl Model {
     /// Executes a command, if it is of this topic.
     pub(super) fn execute_line(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
-            ShardCommand::JoinQueue(ask) => self.join(ask),
+            ShardCommand::JoinQueue(ask) => self.join(ask, false),
             ShardCommand::LeaveQueue(ask) => self.leave(ask),
             ShardCommand::ClaimAdmission(ask) => self.claim(ask),
             _ => return Ok(None),
@@ -16,7 +16,8 @@ impl Model {
         result.map(Some)
     }
 
-    pub(super) fn join(&mut self, ask: &JoinQueue) -> Result<Outcome, Refusal> {
+    /// `passes` says that the buyer passes the gate with this command.
+    pub(super) fn join(&mut self, ask: &JoinQueue, passes: bool) -> Result<Outcome, Refusal> {
         let (id, now, level) = (ask.showtime, self.now, self.level);
         let show = self.show(id)?;
         match show.sale.method {
@@ -39,7 +40,13 @@ impl Model {
         if kept.is_none() && show.tickets.len() as u64 >= self.tickets_max {
             return Err(Refusal::QueueFull);
         }
-        let (max, taken) = (show.sale.seats_per_buyer_max, self.taken(id, ask.user));
+        if !passes && kept.is_none() && !self.has_passed(id, ask.user) {
+            return Err(Denial::NotEligible.into());
+        }
+        if self.family(ask.user).iter().any(|other| *other != ask.user && show.has_place(*other)) {
+            return Err(Denial::HasPlace.into());
+        }
+        let (max, taken) = (show.sale.seats_per_buyer_max, self.taken_by_family(id, ask.user));
         if comes_again && taken >= max {
             return Err(Refusal::BuyerLimit { max, taken });
         }

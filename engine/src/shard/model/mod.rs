@@ -3,8 +3,8 @@
 //! those of the model.
 //!
 //! [`show`] is one showtime in its simplest form, [`layout`] its seats. The commands are sorted by topic into [`group`],
-//! [`sale`], [`line`], [`holds`], [`money`], [`transactions`], [`amend`], [`waitlist`], [`post`] and [`relays`];
-//! [`views`] answers queries.
+//! [`sale`], [`line`], [`holds`], [`money`], [`transactions`], [`amend`], [`waitlist`], [`post`], [`relays`] and
+//! [`people`]; [`views`] answers queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
 #![cfg_attr(not(test), allow(dead_code, reason = "tests look at the rest of it"))]
@@ -17,6 +17,7 @@ mod late;
 mod layout;
 mod line;
 mod money;
+mod people;
 mod post;
 mod relays;
 mod sale;
@@ -116,6 +117,7 @@ pub struct Model {
     pub(crate) logs: Vec<ModelLog>,
     /// The last word on the language of each order.
     languages: BTreeMap<OrderId, LanguageCode>,
+    people: people::ModelPeople,
     /// All events ever recorded: event n is at index n - 1.
     records: Vec<EventRecord>,
     /// The bytes that each event takes.
@@ -216,6 +218,7 @@ impl Model {
             lanes: Vec::new(),
             logs: Vec::new(),
             languages: BTreeMap::new(),
+            people: people::ModelPeople::default(),
             records: Vec::new(),
             record_lens: Vec::new(),
             forgotten: 0,
@@ -375,6 +378,7 @@ impl Model {
             Self::execute_transactions,
             Self::execute_post,
             Self::execute_relays,
+            Self::execute_people,
         ];
         let result = topics.iter().find_map(|execute| execute(self, command).transpose());
         result.unwrap_or_else(|| panic!("no topic of the model has {command:?}"))

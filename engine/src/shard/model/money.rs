@@ -6,7 +6,7 @@ use crate::shard::due_refunds::{refund_id, retry_pause};
 use crate::*;
 
 /// Whether any money is due for refund.
-fn owes(order: &OrderView) -> bool {
+pub(super) fn owes(order: &OrderView) -> bool {
     order.refund_due.amount > 0 || order.foreign.iter().any(|foreign| foreign.captured.amount > foreign.refunded.amount)
 }
 
@@ -413,7 +413,7 @@ impl Model {
     /// Whether the buyer may have this many more seats.
     fn may_have_more(&self, order: &OrderView) -> bool {
         let id = order.showtime;
-        self.taken(id, order.user) + size(&order.places) <= self.shows[&id].sale.seats_per_buyer_max
+        self.taken_by_family(id, order.user) + size(&order.places) <= self.shows[&id].sale.seats_per_buyer_max
     }
 
     /// Sells the seats of an order.

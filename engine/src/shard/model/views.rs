@@ -215,16 +215,16 @@ impl Model {
 
     /// Everything that a buyer has in all showtimes. There are never so many orders that some are left out.
     pub(crate) fn belongings(&self, user: UserId) -> Belongings {
-        let is_there = |id: ShowtimeId| {
+        let is_there = |id: ShowtimeId, user: UserId| {
             let ticket = self.ticket_views(id).into_iter().rfind(|ticket| ticket.user == user);
             let is_over = |state| matches!(state, TicketState::Done | TicketState::Left | TicketState::Expired);
             ticket.is_some_and(|ticket| !is_over(ticket.state)) || !self.buyer_view(id, user).holds.is_empty()
         };
-        let orders = self.shows.keys().flat_map(|&id| {
-            self.orders.iter().filter(move |order| order.showtime == id && order.user == user).cloned()
-        });
-        let places = self.shows.keys().copied().filter(|&id| is_there(id)).collect();
-        Belongings { orders: orders.collect(), places }
+        let selves = self.selves(user);
+        let orders = selves.iter().rev().flat_map(|&user| self.shows.keys().map(move |&id| (id, user)));
+        let orders = orders.flat_map(|key| self.orders.iter().filter(move |it| (it.showtime, it.user) == key));
+        let places = self.shows.keys().copied().filter(|&id| selves.iter().any(|user| is_there(id, *user))).collect();
+        Belongings { orders: orders.cloned().collect(), places }
     }
 
     fn category_counts(&self, id: ShowtimeId) -> Vec<CategoryCounts> {

@@ -93,6 +93,13 @@ impl Model {
                 continue;
             }
             self.offers_left -= 1;
+            if self.taken_by_family(showtime, user) + super::size(&places)
+                > self.shows[&showtime].sale.seats_per_buyer_max
+            {
+                self.entries.retain(|entry| entry.id != id);
+                self.tell_of(showtime, Event::WaitlistExpired { entry: id, user });
+                continue;
+            }
             let hold = self.make_hold(showtime, user, None, places.clone());
             self.entries.iter_mut().find(|entry| entry.id == id).unwrap().hold = Some(hold);
             let expires_at = self.now + self.shows[&showtime].sale.hold_ttl;
@@ -158,8 +165,15 @@ impl Model {
         if !self.offers(id) {
             return Err(show.wrong_state());
         }
-        if !self.may_take(id, ask.user, ask.quantity) {
-            return Err(Refusal::BuyerLimit { max: show.sale.seats_per_buyer_max, taken: self.taken(id, ask.user) });
+        if !show.has_place(ask.user) && !self.has_passed(id, ask.user) {
+            return Err(Denial::NotEligible.into());
+        }
+        if self.entries.iter().any(|entry| entry.showtime == id && self.family(ask.user).contains(&entry.user)) {
+            return Err(Denial::HasPlace.into());
+        }
+        let (max, taken) = (show.sale.seats_per_buyer_max, self.taken_by_family(id, ask.user));
+        if taken + ask.quantity > max {
+            return Err(Refusal::BuyerLimit { max, taken });
         }
         if show.offers_due.is_none() && self.satisfy(id, wish).is_some() {
             return Err(Refusal::SeatsFit);

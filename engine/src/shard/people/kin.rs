@@ -33,7 +33,7 @@ impl People {
 
 impl Showtime {
     /// Whether somebody has a ticket that is not over.
-    pub(super) fn has_place(&self, user: UserId) -> bool {
+    pub(crate) fn has_place(&self, user: UserId) -> bool {
         self.line.ticket_of(user).is_some_and(|number| !self.line.standing(number).is_over())
     }
 
@@ -66,15 +66,17 @@ impl Shard {
             return Err(Refusal::out_of_bounds("heir", "it is a former self, or the showtimes are too many"));
         }
         // A guest belongs to the first account to which they sign in.
-        if self.people.heirs.contains_key(&former) {
-            return Ok(Outcome::Done);
+        match self.people.heirs.get(&former) {
+            Some(first) if *first != heir => return Ok(Outcome::Done),
+            Some(_) => {}
+            None => {
+                let formers: Vec<UserId> = self.people.selves(heir).skip(1).chain(self.people.selves(former)).collect();
+                check_room("former selves of the account", formers.len(), FORMERS_MAX + 1)?;
+                self.people.heirs.extend(formers.iter().map(|former| (*former, heir)));
+                self.people.formers.remove(halves(former.0));
+                self.people.formers.insert(halves(heir.0), formers);
+            }
         }
-        let formers: Vec<UserId> = self.people.selves(heir).skip(1).chain(self.people.selves(former)).collect();
-        check_room("former selves of the account", formers.len(), FORMERS_MAX + 1)?;
-
-        self.people.heirs.extend(formers.iter().map(|former| (*former, heir)));
-        self.people.formers.remove(halves(former.0));
-        self.people.formers.insert(halves(heir.0), formers);
         for &id in showtimes {
             let Some(showtime) = self.showtimes.get(&id) else { continue };
             let mut in_line: Vec<UserId> = self.people.selves(heir).filter(|user| showtime.has_place(*user)).collect();
@@ -99,9 +101,8 @@ impl Shard {
     }
 
     /// Refuses a second place for one person.
-    pub(crate) fn check_one_place(&self, showtime: &Showtime, user: UserId) -> Result<(), Denial> {
-        let has_other =
-            !self.people.heirs.is_empty() && self.people.family(user).any(|it| it != user && showtime.has_place(it));
+    pub(crate) fn check_one_place(&self, user: UserId, has_one: impl Fn(UserId) -> bool) -> Result<(), Denial> {
+        let has_other = !self.people.heirs.is_empty() && self.people.family(user).any(|it| it != user && has_one(it));
         if has_other { Err(Denial::HasPlace) } else { Ok(()) }
     }
 
@@ -131,9 +132,10 @@ impl Shard {
         while let Some(&user) = users.last() {
             for (id, showtime, cost) in self.showtimes.after(after.take(), Some(user)) {
                 let has_passed = self.people.passed.contains_key(&[id.0, halves(user.0)[0], halves(user.0)[1]]);
-                if has_passed
-                    || showtime.is_some_and(|it| it.line.ticket_of(user).is_some() || it.buyers.contains_key(&user))
-                {
+                let knows = |it: &Showtime| {
+                    it.line.ticket_of(user).is_some() || it.buyers.contains_key(&user) || it.waitlist.has(user)
+                };
+                if has_passed || showtime.is_some_and(knows) {
                     found.insert(id);
                 }
                 effort.spend(cost);
@@ -143,6 +145,7 @@ impl Shard {
             }
             users.pop();
         }
-        Look::Answer(ShardAnswer::People(PeopleAnswer::Traces(found.into_iter().take(TRACES_MAX).collect())))
+        let newest = found.into_iter().rev().take(TRACES_MAX).rev();
+        Look::Answer(ShardAnswer::People(PeopleAnswer::Traces(newest.collect())))
     }
 }

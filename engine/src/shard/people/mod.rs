@@ -11,7 +11,7 @@ use crate::row::{CorruptRow, Row, RowWriter};
 use crate::stored_map::StoredMap;
 use crate::{
     Errand, Event, Forgotten, GateView, Look, OrganisationId, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery,
-    Refusal, ShardAnswer, UserId,
+    Refusal, ShardAnswer, ShowtimeId, UserId,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -37,8 +37,10 @@ pub(super) struct People {
     heirs: BTreeMap<UserId, UserId>,
     /// By showtime.
     forgotten: StoredMap<1, Forgotten>,
-    /// Some bits of the address of each order, and its counter. Derived.
-    by_address: BTreeSet<(u32, u64)>,
+    /// For each order that has an address: some bits of that, some of its house, and its counter. Derived.
+    by_address: BTreeSet<(u32, u32, u64)>,
+    /// How many of those each showtime has. Derived.
+    addressed: BTreeMap<ShowtimeId, u64>,
 }
 
 impl People {

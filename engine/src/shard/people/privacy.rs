@@ -8,15 +8,21 @@ use crate::{
 };
 use std::collections::BTreeMap;
 
-/// The most orders or rows that one command goes through.
+/// The most orders or rows that one command changes.
 const STEP: usize = 256;
+/// The most orders that an erasure looks at.
+const LOOKED_MAX: usize = 4 * STEP;
 
 impl People {
     /// Notes that an order has an address, or has it no longer.
-    pub(crate) fn index_order(&mut self, counter: u64, email: &str, has_it: bool) {
-        if email != ERASED_ADDRESS {
-            let entry = (ExactAddress::of(email).0 as u32, counter);
-            _ = if has_it { self.by_address.insert(entry) } else { self.by_address.remove(&entry) };
+    pub(crate) fn index_order(&mut self, order: &OrderView, house: OrganisationId, has_it: bool) {
+        if order.email != ERASED_ADDRESS {
+            let entry = (ExactAddress::of(&order.email).0 as u32, house.0 as u32, order.order.counter());
+            let count = self.addressed.entry(order.showtime).or_default();
+            match has_it {
+                true => *count += u64::from(self.by_address.insert(entry)),
+                false => *count -= u64::from(self.by_address.remove(&entry)),
+            }
         }
     }
 }
@@ -28,29 +34,32 @@ fn is_open(order: &OrderView) -> bool {
 
 fn is_meant(order: &OrderView, what: Forgotten) -> bool {
     let is_unpaid = matches!(order.state, OrderState::Canceled | OrderState::Expired) && order.captured.amount == 0;
-    order.email != ERASED_ADDRESS && (what == Forgotten::All || what == Forgotten::Unpaid && is_unpaid)
+    !is_open(order) && (what == Forgotten::All || what == Forgotten::Unpaid && is_unpaid)
 }
 
 impl Shard {
     /// The newest first.
     pub(super) fn orders_of_address(&self, address: ExactAddress) -> impl Iterator<Item = &OrderView> {
-        let counters = self.people.by_address.range((address.0 as u32, 0)..=(address.0 as u32, u64::MAX)).rev();
-        counters
-            .filter_map(|&(_, counter)| self.orders.get(counter))
-            .filter(move |it| ExactAddress::of(&it.email) == address)
+        let entries = self.people.by_address.range((address.0 as u32, 0, 0)..=(address.0 as u32, u32::MAX, u64::MAX));
+        let mut counters: Vec<u64> = entries.map(|entry| entry.2).collect();
+        counters.sort_unstable();
+        let orders = counters.into_iter().rev().filter_map(|counter| self.orders.get(counter));
+        orders.filter(move |it| ExactAddress::of(&it.email) == address)
     }
 
     pub(super) fn erase(&mut self, house: OrganisationId, address: ExactAddress, until: Timestamp) -> Outcome {
-        let is_of_house =
-            |order: &&OrderView| self.showtimes.is_of_house(order.showtime, house) && order.placed_at <= until;
+        let entry = |counter| (address.0 as u32, house.0 as u32, counter);
+        let orders = self.people.by_address.range(entry(0)..=entry(u64::MAX)).filter_map(|it| self.orders.get(it.2));
         let (mut found, mut has_more) = (Vec::new(), false);
-        for order in self.orders_of_address(address).filter(is_of_house) {
-            if found.len() == STEP {
+        for (looked, order) in orders.take_while(|order| order.placed_at <= until).enumerate() {
+            if found.len() == STEP || looked == LOOKED_MAX {
                 has_more = true;
                 break;
             }
-            has_more |= is_open(order);
-            found.extend((!is_open(order)).then_some(order.order));
+            if ExactAddress::of(&order.email) == address && self.showtimes.is_of_house(order.showtime, house) {
+                has_more |= is_open(order);
+                found.extend((!is_open(order)).then_some(order.order));
+            }
         }
         found.iter().for_each(|order| self.blank(*order));
         Outcome::Mended { count: found.len() as u64, has_more }
@@ -70,13 +79,13 @@ impl Shard {
         let from = usize::try_from(from).unwrap_or(usize::MAX).min(counters.len());
         let (to, len) = ((from + STEP).min(counters.len()), counters.len());
         let orders = counters[from..to].iter().filter_map(|&counter| self.orders.get(counter));
-        let found: Vec<OrderId> = orders.filter(|it| is_meant(it, what) && !is_open(it)).map(|it| it.order).collect();
+        let is_personal = |it: &&OrderView| it.email != ERASED_ADDRESS || self.names.get(it.order.counter()).is_some();
+        let found: Vec<OrderId> =
+            orders.filter(is_personal).filter(|it| is_meant(it, what)).map(|it| it.order).collect();
         found.into_iter().for_each(|order| self.blank(order));
-        // While an order waits for money, the showtime is looked at again later.
-        let mut open = self.showtimes[&id].live_holds > 0;
-        open |= to == len
-            && self.due_refunds.iter().any(|(counter, _)| self.orders.get(counter).is_some_and(|it| it.showtime == id));
-        if to == len && (what < Forgotten::All || !open) {
+        // While an order was left out, or one may still come, the showtime is looked at again later.
+        let is_left = what == Forgotten::All && self.people.addressed.get(&id).is_some_and(|count| *count > 0);
+        if to == len && !is_left && (what == Forgotten::Entries || self.showtimes[&id].live_holds == 0) {
             self.people.forgotten.insert([id.0], what.max(self.people.forgotten.get(&[id.0]).copied().unwrap_or(what)));
         }
         Ok(Outcome::Mended { count: to as u64, has_more: to < len })

@@ -10,7 +10,7 @@ use crate::precedence::name_of;
 use crate::transcript::{MARK, is_told, lines, refusals};
 use std::collections::BTreeSet;
 
-const TRANSCRIPTS: [&str; 17] = [
+const TRANSCRIPTS: [&str; 18] = [
     include_str!("amend.rs"),
     include_str!("admission.rs"),
     include_str!("best.rs"),
@@ -20,6 +20,7 @@ const TRANSCRIPTS: [&str; 17] = [
     include_str!("ledger.rs"),
     include_str!("money.rs"),
     include_str!("outage.rs"),
+    include_str!("people.rs"),
     include_str!("post.rs"),
     include_str!("presence.rs"),
     include_str!("refusals.rs"),

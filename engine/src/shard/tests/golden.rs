@@ -337,6 +337,24 @@ fn relays_and_post_are_written_as_level_3_is() {
 }
 
 #[test]
+fn people_are_written_as_level_3_is() {
+    let mut world = World::new();
+    commands::script(
+        &mut world,
+        "0s org raise 3; 0s org sale fifo; 0s org sale fifo showtime=2; 1s ann people register; 1s org people gate invited; \
+         1s org people codes 1 2; 1s bob people qualify code=1; 2s ann people adopt bob; 3s org people forget all showtime=2",
+    );
+    let rows: Vec<Row> = world.shard.rows().into_iter().filter(|row| (0x4a..=0x50).contains(&row.key[0])).collect();
+    assert_eq!(
+        BTreeSet::from_iter(rows.iter().map(|row| row.key[0])).len(),
+        7,
+        "a table without a row is a table untested"
+    );
+    let fixture = include_str!("../../../tests/fixtures/shard-people-v3.txt");
+    golden::check("shard-people-v3.txt", fixture, &rows.iter().map(row_line).collect::<Vec<_>>());
+}
+
+#[test]
 fn commands_are_written_as_version_1_was() {
     let lines: Vec<String> = samples().into_iter().map(command_line).collect();
     golden::check_complete::<ShardCommand>("shard-commands-v1.txt", &lines);

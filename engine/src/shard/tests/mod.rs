@@ -24,6 +24,7 @@ mod money;
 mod on_sale;
 mod outage;
 mod payments;
+mod people;
 mod post;
 mod precedence;
 mod presence;
@@ -391,6 +392,7 @@ impl World {
             "ledger" | "asked" => self.show_money(what),
             "sink" | "lanes" | "tries" => self.show_relays(what),
             "news" | "contacts" | "mails" => self.show_post(what),
+            "forgotten" | "traces" | "acting" => self.show_people(what, user),
             "last" => {
                 let from = self.shard.last_sequence().saturating_sub(2).max(1);
                 let events = self.shard.events(from, 3).unwrap();

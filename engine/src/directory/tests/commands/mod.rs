@@ -32,6 +32,7 @@ mod groups;
 mod people;
 mod settings;
 mod showtimes;
+mod staff;
 
 use super::script::{self, Words};
 use super::*;
@@ -72,6 +73,7 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         amend::entries(),
         settings::entries(),
         groups::entries(),
+        staff::entries(),
     ];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });

@@ -26,6 +26,7 @@ mod group;
 mod holds;
 mod line;
 mod money;
+pub(super) mod people;
 mod post;
 mod relays;
 mod sale;
@@ -51,8 +52,8 @@ pub(super) struct Entry {
     granted: Vec<(ShardCommand, Prepare)>,
     /// Every reason to refuse one of those forms.
     refused: fn(&ShardCommand) -> Vec<ShardRow>,
-    /// How often a random run draws it.
-    weight: u64,
+    /// How often a random run draws it. With 0 it has runs of its own.
+    pub(super) weight: u64,
     /// Whether it could do anything now. If not, it is seldom drawn.
     may_matter: fn(&Model, &Show) -> bool,
     /// Makes a random one.
@@ -98,6 +99,7 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         transactions::entries(),
         post::entries(),
         relays::entries(),
+        people::entries(),
     ];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });

@@ -26,7 +26,7 @@ macro_rules! kinds {
 }
 
 kinds! {
-    /// The refusals of a shard. Missing here: those of the directory, and of a line with a hundred million tickets.
+    /// The refusals of a shard. Missing here: those of the directory, of people, and of a line with a hundred million tickets.
     RefusalKind of Refusal:
     RequestIdReused OutOfBounds NoSuchShowtime NoSuchTicket NoSuchHold HoldGone NoSuchOrder NoSuchSeat NoSuchArea
     NoSuchEntry NoSuchSink AlreadyExists SaleRejects NoLine NoWaitlist WrongQueueState BeaconMissing NotCalledYet TicketOver NotAdmitted TooManySeats
@@ -34,7 +34,7 @@ kinds! {
     PaymentIdReused MoreThanDue AtCapacity SinkLapsed QueueFull HoldIsOffer PaymentInProgress
     SessionTotalReached AddressLimit DrawAnnounced ShowtimeCanceled InUse NotLeased NoSuchDelivery;
     elsewhere: NoSuchOrganisation NoSuchVenue NoSuchEvent NoSuchUser NoSuchNode NoSuchGroup VersionMismatch NoGroups
-    TooFewNodes NoSuchSignIn VenueTaken
+    TooFewNodes NoSuchSignIn VenueTaken Denied
 }
 
 kinds! {

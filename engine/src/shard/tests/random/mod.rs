@@ -5,6 +5,7 @@
 //! machine is rebuilt from that store and the commands since: it must be the same to the byte, and goes on.
 
 mod kinds;
+mod people;
 mod post;
 
 use super::commands::{self, ENTRIES, any};
@@ -41,6 +42,8 @@ struct Tally {
     /// The refusals of each command, by name.
     reasons: BTreeSet<(String, String)>,
     events: BTreeMap<EventKind, u64>,
+    /// What came of commands about people, and who was turned away.
+    people: BTreeSet<String>,
     replayed: u64,
     restarts: u64,
     forgotten: u64,
@@ -53,6 +56,8 @@ struct Pair {
     /// The drained rows, and the commands since.
     stored: DirtyRows,
     since: Vec<Step>,
+    /// Whether a command about people has come.
+    has_people: bool,
 }
 
 fn same<T: PartialEq + Debug>(what: &str, machine: &T, model: &T) -> Result<(), String> {
@@ -62,7 +67,7 @@ fn same<T: PartialEq + Debug>(what: &str, machine: &T, model: &T) -> Result<(), 
 impl Pair {
     fn new(bounds: Bounds) -> Self {
         let (shard, model) = (Shard::with_bounds(GROUP, bounds), Model::with_bounds(GROUP, bounds));
-        Self { shard, model, stored: DirtyRows::default(), since: Vec::new() }
+        Self { shard, model, stored: DirtyRows::default(), since: Vec::new(), has_people: false }
     }
 
     fn play(&mut self, step: &Move, tally: &mut Tally) -> Result<(), String> {
@@ -100,6 +105,8 @@ impl Pair {
         same("oldest fact", &self.shard.events(1, 1).err(), &self.model.events(1).err())?;
         self.shard.audit()?;
         self.compare_state()?;
+
+        self.compare_people(&envelope.command, &reply, tally)?;
 
         let kind = name_of(&envelope.command);
         *tally.commands.entry(kind.clone()).or_default() += 1;
@@ -380,6 +387,8 @@ struct Maker {
     planned: Vec<ShardCommand>,
     /// Set if the run favours a topic, which would get few commands otherwise: that of relays, or else the post.
     favours_relays: Option<bool>,
+    /// Only such a run has commands about people.
+    favours_people: bool,
 }
 
 impl Maker {
@@ -429,7 +438,7 @@ impl Maker {
             2 | 3 => Some(true),
             _ => None,
         };
-        Self { dice, at: 0, made: Vec::new(), planned, favours_relays }
+        Self { dice, at: 0, made: Vec::new(), planned, favours_relays, favours_people: false }
     }
 
     fn next(&mut self, model: &Model) -> Step {
@@ -452,6 +461,7 @@ impl Maker {
         let request = dice.one_in(2).then(|| RequestId(u128::from(dice.below(1 << 40))));
         let command = match self.favours_relays.filter(|_| dice.one_in(3)) {
             Some(is_of_relays) => commands::random_of_topic(dice, model, is_of_relays),
+            None if self.favours_people && dice.one_in(4) => commands::people::random(dice, model),
             None => commands::random(dice, model),
         };
         let fresh = Envelope { request, command };
@@ -490,8 +500,7 @@ pub(super) fn log(seed: u64, count: usize) -> Vec<Step> {
 }
 
 /// Plays random commands from one seed. A failure panics with the shortest list that still fails.
-fn run(seed: u64, count: u64, tally: &mut Tally) {
-    let mut maker = Maker::new(seed);
+fn run(mut maker: Maker, seed: u64, count: u64, tally: &mut Tally) {
     // Some runs have the bounds of the product; the others reach theirs.
     let bounds = if seed % 50 >= 48 { Bounds::PRODUCT } else { Bounds::SMALL };
     let mut pair = Pair::new(bounds);
@@ -541,7 +550,7 @@ fn half(number: u64, usual: u64) {
             _ if seed % 40 < 2 => 500,
             _ => 110,
         };
-        run(seed, count, &mut tally);
+        run(Maker::new(seed), seed, count, &mut tally);
         played += count;
         seed += 2;
     }
@@ -554,7 +563,7 @@ fn half(number: u64, usual: u64) {
     }
     assert_eq!(played, tally.commands.values().sum::<u64>(), "{tally:?}");
     let count = |counts: &BTreeMap<String, u64>, kind: &str| counts.get(kind).copied().unwrap_or(0);
-    for (kind, _) in ENTRIES.iter() {
+    for (kind, _) in ENTRIES.iter().filter(|(_, entry)| entry.weight > 0) {
         assert!(count(&tally.commands, kind) >= 500, "{kind:?} was hardly tried: {tally:?}");
         assert!(count(&tally.done, kind) >= 50, "{kind:?} hardly succeeded: {tally:?}");
     }

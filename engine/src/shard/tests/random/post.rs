@@ -4,7 +4,7 @@ use super::{Pair, same};
 use crate::*;
 
 impl Pair {
-    fn ask(&self, query: ShardQuery, wanted: ShardAnswer) -> Result<(), String> {
+    pub(super) fn ask(&self, query: ShardQuery, wanted: ShardAnswer) -> Result<(), String> {
         let answer = self.shard.query(&query);
         if answer == wanted { Ok(()) } else { same(&format!("{query:?}"), &answer, &wanted) }
     }

@@ -1,0 +1,67 @@
+//! The command about teams and keys.
+
+use super::*;
+use crate::people::tests::{api_key, turn};
+
+pub(super) fn entries() -> Vec<Entry> {
+    let (erasure, begin) = (Erasure::Account(ADMIN), TeamChange::Begin("refund".into(), vec!["o1".into()]));
+    vec![Entry {
+        verb: "staff",
+        read: |words| match words.number("months") {
+            Some(months) => team(words.id("org"), TeamChange::SetRetention(Some(months))),
+            None => staff(StaffCommand::FixAccountGroups),
+        },
+        samples: vec![
+            (397, team(1, TeamChange::Invite(1, "a@b.example".into(), Rank::Door, LanguageCode::USUAL))),
+            (397, team(1, begin)),
+            (397, staff(StaffCommand::FixAccountGroups)),
+            (397, staff(StaffCommand::NoteErasure(erasure, Timestamp(5), false))),
+        ],
+        granted: vec![(team(1, TeamChange::SetRetention(Some(6))), nothing)],
+        refused: || {
+            let bound = row!(Staff, "OutOfBounds", |ask| if let StaffCommand::Team(.., change) = &mut **ask {
+                *change = TeamChange::SetRetention(Some(0));
+            });
+            let house = row!(Staff, "NoSuchOrganisation", |ask| if let StaffCommand::Team(house, ..) = &mut **ask {
+                house.0 = 9;
+            });
+            vec![dependent(bound), house]
+        },
+        draw,
+    }]
+}
+
+fn staff(command: StaffCommand) -> DirectoryCommand {
+    DirectoryCommand::Staff(Box::new(command))
+}
+
+fn team(house: u64, change: TeamChange) -> DirectoryCommand {
+    staff(StaffCommand::Team(OrganisationId(house), Actor::Operator, change))
+}
+
+fn draw(dice: &mut Dice, model: &Model) -> DirectoryCommand {
+    let (id, user, rank) = (dice.below(2), UserId(dice.below(2).into()), dice.pick(&[Rank::Door, Rank::Admin]));
+    let email = format!("u{id}@example.org");
+    let change = match dice.below(24) {
+        0 => return staff(StaffCommand::FixAccountGroups),
+        1 => return staff(StaffCommand::NoteErasure(Erasure::Account(user), Timestamp(id), dice.one_in(2))),
+        2 | 3 => {
+            let overlap = dice.pick(&[None, Some(Millis(1_000))]);
+            let ask = turn(dice.below(6), overlap);
+            return staff(StaffCommand::TurnKeys(TurnKeys { expected_version: model.keys_version + id, ..ask }));
+        }
+        4..7 => TeamChange::Invite(id, email, rank, LanguageCode::USUAL),
+        7..10 => TeamChange::Seal(id, 1),
+        10..14 => TeamChange::Accept(id, 1, email),
+        14 => TeamChange::SetRank(user, rank),
+        15 => TeamChange::Remove(user),
+        16 => TeamChange::AddKey(id, api_key(model.now + Millis(5_000))),
+        17 => TeamChange::RemoveKey(id),
+        18 => TeamChange::SetClosed(dice.one_in(4)),
+        19..22 => TeamChange::Begin("refund".into(), vec![id.to_string()]),
+        _ => TeamChange::Conclude(dice.below(9), dice.pick(&[None, Some(vec![email])])),
+    };
+    let is_own = matches!(change, TeamChange::Accept(..)) || dice.one_in(5);
+    let by = if is_own { Actor::Person(user, "Ann".into()) } else { Actor::Operator };
+    staff(StaffCommand::Team(OrganisationId(if dice.one_in(10) { 2 } else { 1 }), by, change))
+}

@@ -1,0 +1,21 @@
+//! What teams and keys need of the rest of the directory. Their own rules are in `people/tests`.
+
+use super::script::check;
+use expect_test::expect;
+
+#[test]
+fn a_team_needs_a_house_and_accounts_stay_in_the_first_groups() {
+    check(expect![[r#"
+        0s raise 3             => done
+        0s staff fix           => refused: there is no group to take the showtime
+        0s groups 2            => done
+        0s staff fix           => v2
+        0s groups 5            => done
+        0s restart             => restarted
+        0s staff fix           => v2
+        0s staff org1 months=6 => refused: there is no such organisation
+        0s found Opera         => org1
+        0s staff org1 months=0 => refused: months is out of bounds: not between 1 and 120
+        0s staff org1 months=6 => done
+    "#]]);
+}

@@ -1,0 +1,223 @@
+//! Sessions, links, addresses, tries and second factors.
+
+use super::*;
+use AccountChange::*;
+
+const ANN: &str = "ann@example.org";
+const DONE: Result<Outcome, Refusal> = Ok(Outcome::Done);
+const NO_LINK: Result<Outcome, Refusal> = Err(Refusal::NoSuchSignIn);
+
+impl Bench<Shard> {
+    /// Account 1 has registered.
+    fn registered() -> Self {
+        let mut bench = Self::of(HOME);
+        bench.people(PeopleCommand::Register(registration(1, ANN))).unwrap();
+        bench
+    }
+
+    fn confirmed() -> Self {
+        let mut bench = Self::registered();
+        bench.link(1, Purpose::Confirm, 7).and(bench.change(Confirm(7))).unwrap();
+        bench
+    }
+
+    fn people(&mut self, command: PeopleCommand) -> Result<Outcome, Refusal> {
+        self.ask(ShardCommand::People(Box::new(command)))
+    }
+
+    fn change_of(&mut self, number: u128, change: AccountChange) -> Result<Outcome, Refusal> {
+        self.people(PeopleCommand::Change(account_id(number), change))
+    }
+
+    fn change(&mut self, change: AccountChange) -> Result<Outcome, Refusal> {
+        self.change_of(1, change)
+    }
+
+    fn link(&mut self, number: u128, purpose: Purpose, secret: u128) -> Result<Outcome, Refusal> {
+        self.change_of(number, PutLink(purpose, secret, AddressKey::of_mail(ANN)))
+    }
+
+    fn step(&mut self, step: AddressStep) -> Result<Outcome, Refusal> {
+        self.people(PeopleCommand::Address(AddressKey::of_mail(ANN), step))
+    }
+
+    fn sign_in(&mut self, id: u64, factor: Option<Factor>) -> Result<Outcome, Refusal> {
+        self.change(SignIn(Proof::Password([1; 16]), factor, session(id)))
+    }
+
+    fn account(&self) -> Option<Box<Account>> {
+        let answer = self.machine.query(&ShardQuery::People(PeopleQuery::Account(account_id(1))));
+        let ShardAnswer::People(PeopleAnswer::Account(account)) = answer else { panic!() };
+        account
+    }
+
+    fn sessions(&self) -> Vec<u64> {
+        self.account().unwrap().sessions.iter().map(|session| session.id).collect()
+    }
+
+    fn mails(&self) -> Vec<(UserId, AccountMail)> {
+        let mail = |record: EventRecord| match record.event {
+            Event::ErrandAsked { errand, .. } => match *errand {
+                Errand::AccountMail(user, mail) => Some((user, mail)),
+                _ => None,
+            },
+            _ => None,
+        };
+        self.machine.events(1, 100).unwrap().into_iter().filter_map(mail).collect()
+    }
+}
+
+#[test]
+fn a_refresh_token_works_once_but_for_a_retry() {
+    let mut bench = Bench::confirmed();
+    bench.sign_in(2, None).unwrap();
+    let mut refresh = |session, used, next| bench.change(Refresh { session, used, next });
+    assert_eq!([refresh(1, 100, 101), refresh(1, 100, 101), refresh(1, 101, 102)], [stored(1), stored(1), stored(1)]);
+    assert_eq!(refresh(1, 101, 555), stored(0), "a copy of the token before");
+    assert_eq!(refresh(1, 102, 103), denied(Denial::SessionOver), "that has ended the family");
+    assert_eq!(refresh(2, 100, 101), stored(1), "and no other");
+    bench.wait(30 * DAY - 1);
+    assert_eq!(bench.change(Refresh { session: 2, used: 101, next: 102 }), stored(1));
+    bench.wait(1);
+    assert_eq!(bench.change(Refresh { session: 2, used: 102, next: 103 }), denied(Denial::SessionOver));
+}
+
+#[test]
+fn only_a_true_repetition_is_done_without_a_check() {
+    let mut bench = Bench::confirmed();
+    assert_eq!(bench.people(PeopleCommand::Register(registration(1, ANN))), DONE);
+    let stranger = NewSession { secret: 5, ..session(1) };
+    let again = Registration { session: stranger.clone(), ..registration(1, "eve@example.org") };
+    assert_eq!(bench.people(PeopleCommand::Register(again)), Err(Refusal::AlreadyExists));
+    assert_eq!(bench.change(SignIn(Proof::Link(0), None, stranger)), denied(Denial::Credentials));
+    assert_eq!((bench.sign_in(1, None), bench.sessions(), bench.mails().len()), (DONE, vec![1], 1));
+}
+
+#[test]
+fn a_link_works_once_in_time_and_for_its_purpose() {
+    let mut bench = Bench::registered();
+    assert_eq!(bench.link(1, Purpose::SignIn, 7), denied(Denial::OtherAddress), "the address is not confirmed");
+    let mut bench = Bench::confirmed();
+    let sign_in = |id| SignIn(Proof::Link(7), None, session(id));
+    bench.link(1, Purpose::SignIn, 7).unwrap();
+    assert_eq!(bench.change(Reset(7, password(2))), NO_LINK);
+    bench.wait(10 * MINUTE - 1);
+    assert_eq!([bench.change(sign_in(2)), bench.change(sign_in(3))], [DONE, NO_LINK]);
+    bench.link(1, Purpose::SignIn, 7).unwrap();
+    bench.wait(10 * MINUTE);
+    assert_eq!(bench.change(sign_in(3)), NO_LINK);
+
+    bench.link(1, Purpose::Reset, 8).and(bench.link(1, Purpose::SignIn, 7)).unwrap();
+    assert_eq!([bench.change(Reset(8, password(2))), bench.change(Reset(8, password(3)))], [DONE, NO_LINK]);
+    assert_eq!((bench.sessions(), bench.change(sign_in(4))), (vec![], NO_LINK));
+    assert_eq!(bench.sign_in(4, None), denied(Denial::Credentials), "the password was checked before the reset");
+}
+
+#[test]
+fn an_account_that_is_not_confirmed_gets_no_other_way_in_and_ends() {
+    let mut bench = Bench::registered();
+    let login = Login { key: AddressKey(1), provider: "uni".into() };
+    let app = Some(Authenticator { secret: [1; 20], step: 0 });
+    for change in
+        [AddLogin(login, Timestamp(MINUTE)), SetAuthenticator(app, 1), SetRecovery(vec![1]), WantAddress(ANN.into())]
+    {
+        assert!(bench.change(change.clone()).is_err(), "{change:?}");
+    }
+    bench.wait(30 * DAY - 1);
+    assert!(bench.account().is_some());
+    bench.wait(1);
+    assert_eq!(bench.sign_in(2, None), Err(Refusal::NoSuchUser));
+    bench.step(AddressStep::Passed).unwrap();
+    assert!(bench.machine.rows().iter().all(|row| ![0x4a, 0x4b].contains(&row.key[0])), "nothing of it is stored");
+}
+
+#[test]
+fn of_two_who_register_with_one_address_one_gets_it() {
+    let mut bench = Bench::registered();
+    assert_eq!(bench.people(PeopleCommand::Register(registration(2, "Ann+x@example.org"))), DONE);
+    bench
+        .link(1, Purpose::Confirm, 7)
+        .and(bench.link(2, Purpose::Confirm, 8))
+        .and(bench.link(2, Purpose::Reset, 9))
+        .unwrap();
+    assert_eq!([bench.change(Confirm(8)), bench.change(Confirm(7))], [NO_LINK, DONE]);
+    assert_eq!(bench.change_of(2, Confirm(8)), denied(Denial::Taken));
+    assert_eq!(bench.change_of(2, Reset(9, password(2))), denied(Denial::Taken));
+    assert_eq!(bench.people(PeopleCommand::Register(registration(3, ANN))), DONE);
+    let confirm = |number| (account_id(number), AccountMail::Link(Purpose::Confirm));
+    assert_eq!(bench.mails(), [confirm(1), confirm(2), (account_id(1), AccountMail::Known)]);
+}
+
+#[test]
+fn ten_tries_at_once_then_one_in_six_minutes_and_a_hundred_in_a_row() {
+    for mut bench in [Bench::of(HOME), Bench::confirmed()] {
+        (0..10).for_each(|_| assert_eq!(bench.step(AddressStep::Try), stored(1)));
+        bench.wait(6 * MINUTE - 1);
+        assert_eq!(bench.step(AddressStep::Try), denied(Denial::TooOften(Timestamp(7 * MINUTE))));
+        bench.wait(1);
+        for _ in 10..100 {
+            assert_eq!(bench.step(AddressStep::Try), stored(1));
+            assert!(bench.step(AddressStep::Try).is_err());
+            bench.wait(6 * MINUTE);
+        }
+        assert_eq!(bench.step(AddressStep::Try), stored(0));
+        assert_eq!(bench.step(AddressStep::Passed).and(bench.step(AddressStep::Try)), stored(1));
+    }
+}
+
+#[test]
+fn an_address_gets_three_mails_and_then_one_in_twenty_minutes() {
+    for (mut bench, mails) in [(Bench::of(HOME), 0), (Bench::confirmed(), 5)] {
+        bench.wait(20 * MINUTE);
+        (0..3).for_each(|_| assert_eq!(bench.step(AddressStep::Mail(Purpose::Reset)), DONE));
+        assert_eq!(bench.step(AddressStep::Mail(Purpose::SignIn)), denied(Denial::TooOften(Timestamp(41 * MINUTE))));
+        bench.wait(20 * MINUTE);
+        assert_eq!(bench.step(AddressStep::Mail(Purpose::SignIn)), DONE);
+        assert_eq!(bench.people(PeopleCommand::Register(registration(2, ANN))), DONE);
+        assert_eq!(bench.mails().len(), mails);
+    }
+}
+
+#[test]
+fn a_code_works_once_and_a_password_alone_opens_nothing() {
+    let mut bench = Bench::confirmed();
+    let (app, wrong) = (Some(Authenticator { secret: [1; 20], step: 5 }), denied(Denial::Credentials));
+    let passkey = Passkey { id: 1, key: vec![1], count: 3, device: String::new(), added_at: Timestamp(0) };
+    for change in [SetAuthenticator(app.clone(), 1), SetRecovery(vec![1, 2]), AddPasskey(passkey.clone(), 1)] {
+        bench.change(change).unwrap();
+    }
+    assert_eq!(bench.sign_in(2, Some(Factor::Code(5))), wrong);
+    for (id, factor) in [(2, Factor::Code(6)), (3, Factor::Recovery(1)), (4, Factor::Passkey(1, 4))] {
+        assert_eq!([bench.sign_in(id, Some(factor.clone())), bench.sign_in(9, Some(factor))], [DONE, wrong.clone()]);
+    }
+    (5..=20).for_each(|id| _ = bench.sign_in(id, Some(Factor::Code(10 + id))));
+    (50..60).for_each(|id| _ = bench.sign_in(id, None));
+    assert_eq!(bench.sessions(), Vec::from_iter((1..=20).chain([59])), "nobody was pushed out");
+    for change in
+        [SetAuthenticator(app, 59), SetAuthenticator(None, 59), AddPasskey(passkey, 59), SetPassword(password(2), 59)]
+    {
+        assert_eq!(bench.change(change), wrong);
+    }
+    assert_eq!(bench.change(Prove(59, None)), wrong);
+    assert_eq!(bench.change(Refresh { session: 59, used: 100, next: 101 }), stored(0));
+}
+
+#[test]
+fn a_claim_keeps_an_address_for_one_account_and_is_used_in_time() {
+    let mut bench = Bench::confirmed();
+    let (new, now) = ("new@example.org", Timestamp(MINUTE));
+    let key = AddressKey::of_mail(new);
+    let step = |step| PeopleCommand::Address(key, step);
+    assert_eq!(bench.people(step(AddressStep::Claim(account_id(1)))), stored(MINUTE));
+    bench.people(step(AddressStep::Release(account_id(1), Timestamp(1)))).unwrap();
+    assert_eq!(bench.people(step(AddressStep::Claim(account_id(2)))), denied(Denial::Taken));
+    assert_eq!(bench.change(TakeAddress(new.into(), now, None)), denied(Denial::OtherAddress));
+    bench.change(WantAddress(new.into())).and(bench.change(PutLink(Purpose::Move, 7, key))).unwrap();
+    assert_eq!(bench.change(TakeAddress("eve@example.org".into(), now, Some(7))), denied(Denial::OtherAddress));
+    bench.wait(5 * MINUTE + 1);
+    assert_eq!(bench.change(TakeAddress(new.into(), now, Some(7))), NO_LINK);
+    assert_eq!(bench.change(TakeAddress(new.into(), now + Millis(1), Some(7))), DONE);
+    assert_eq!(bench.mails().pop(), Some((account_id(1), AccountMail::Moved(ANN.into()))));
+    bench.people(step(AddressStep::Release(account_id(1), now))).unwrap();
+    assert!(bench.people(step(AddressStep::Claim(account_id(2)))).is_ok());
+}

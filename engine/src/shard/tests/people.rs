@@ -1,0 +1,164 @@
+//! Gates, families, erasing and forgetting. The rules of accounts are in `people/tests`.
+
+use super::*;
+use expect_test::expect;
+
+impl World {
+    pub(super) fn show_people(&self, what: &str, user: UserId) -> String {
+        let query = match what {
+            "traces" => PeopleQuery::Traces(user),
+            "acting" => PeopleQuery::Acting(user, Thing::Showtime(showtime_id())),
+            _ => PeopleQuery::Unforgotten(vec![OrganisationId(1)]),
+        };
+        let ShardAnswer::People(answer) = self.shard.query(&ShardQuery::People(query)) else { panic!() };
+        match answer {
+            PeopleAnswer::Traces(all) => format!("{} from {:?}", all.len(), all.first().map(|id| id.counter())),
+            PeopleAnswer::Acting(user) => user_name(user),
+            PeopleAnswer::Unforgotten(all) => all.first().map_or("All".into(), |(.., done)| format!("{done:?}")),
+            other => panic!("{other:?}"),
+        }
+    }
+}
+
+#[test]
+fn a_code_or_mailbox_lets_one_person_in() {
+    check(expect![[r#"
+        0s org raise 3                                  => done
+        0s org sale fifo prequeue=0s opens=99s          => created 1
+        0s dan join                                     => #1 prequeue
+        0s org people gate invited                      => done
+        0s org people codes 1 2                         => done
+        1s dan join                                     => #1 prequeue (as before)
+        1s ann join                                     => refused: this sale is not open to everybody
+        1s ann people qualify code=3                    => refused: there is no such invitation code
+        1s ann people qualify code=1                    => #2 prequeue
+        1s ann people qualify code=1                    => #2 prequeue (as before)
+        1s org people codes 1                           => done
+        1s org restart                                  => restarted
+        1s bob people qualify code=1                    => refused: somebody else has used this for this sale
+        2s bob people adopt ann                         => done
+        2s bob people qualify code=2                    => refused: this person has a place in this line already
+        2s cat people qualify code=2                    => #3 prequeue
+        3s org people gate confirmed work               => done
+        3s eve people qualify mail=e@b.example          => refused: this sale is not open to everybody
+        3s eve people qualify mail=e@b.example worked   => #4 prequeue
+        3s fay people qualify mail=E+2@b.example worked => refused: somebody else has used this for this sale
+        4s cat leave                                    => done
+        4s cat join                                     => refused: this sale is not open to everybody
+    "#]]);
+}
+
+#[test]
+fn a_family_keeps_its_best_place() {
+    check(expect![[r#"
+        0s org raise 3          => done
+        0s org sale fifo room=1 => created 1
+        1s dan join             => #1 called, place 1, 0 ahead, claim by 121s
+        1s ann join             => #2 waiting, place 2, 1 ahead, eta 1s
+        1s bob join             => #3 waiting, place 3, 2 ahead, eta 1s
+        2s bob people adopt ann => done
+        2s bob show ticket      => #3 left, place 3, 2 ahead
+        2s bob show acting      => ann
+        2s bob join             => refused: this person has a place in this line already
+        3s dan people adopt ann => done
+        3s ann show ticket      => #2 waiting, place 2, 1 ahead, eta 2s
+        3s ann people adopt dan => refused: heir is out of bounds: it is a former self, or the showtimes are too many
+        4s dan people adopt bob => done
+        4s ann show ticket      => #2 left, place 2, 1 ahead
+    "#]]);
+}
+
+#[test]
+fn a_family_has_one_limit_also_for_money_that_comes_late() {
+    check(expect![[r#"
+        0s org raise 3                                          => done
+        0s org sale passthrough perhold=3 perbuyer=3 payment=2s => created 1
+        1s ann hold A1 A2                                       => h1 of ann: A1 A2, 10000 until 301s
+        1s ann order h1                                         => o1 pendingPayment until 3s: A1 A2, 10000
+        1s bob people adopt ann                                 => done
+        1s bob hold B1 B2                                       => refused: one buyer takes 3 at most, and has 2
+        1s bob hold B1                                          => h2 of bob: B1, 3000 until 301s
+        1s bob change h2 add B2                                 => refused: one buyer takes 3 at most, and has 3
+        3s bob change h2 add B2                                 => h2 of bob: B1 B2, 6000 until 301s
+        4s ann pay o1 p1 ok 10000                               => o1 refundDue: A1 A2, 10000, captured 10000, due 10000
+    "#]]);
+}
+
+#[test]
+fn the_waitlist_leads_past_no_gate_and_no_limit() {
+    check(expect![[r#"
+        0s org raise 3                                            => done
+        0s org sale passthrough waitlist=yes perhold=2 perbuyer=2 => created 1
+        0s org block A1 A2 A3 A4 A5 A6 A7 A8                      => done
+        0s org people gate confirmed                              => done
+        1s ann hold B1                                            => refused: this sale is not open to everybody
+        1s ann waitlist 2 category=front                          => refused: this sale is not open to everybody
+        1s ann people qualify mail=a@b.example only               => done
+        1s ann waitlist 2 category=front                          => w1 with 0 ahead
+        2s bob people adopt ann                                   => done
+        2s bob waitlist 1 category=front                          => refused: this person has a place in this line already
+        2s bob hold B1                                            => h1 of bob: B1, 3000 until 302s
+        3s org unblock A1 A2                                      => unblocked camera: A1 A2
+        3s org show w1                                            => no entry
+        3s org show seats                                         => A ..###### B h....... floor 0 held 0 sold of 10
+        3s ann waitlist 2 category=front                          => refused: one buyer takes 2 at most, and has 1
+    "#]]);
+}
+
+#[test]
+fn an_order_keeps_its_address_while_money_has_to_move() {
+    check(expect![[r#"
+        0s org raise 3
+        0s org sale passthrough
+        1s repeat 3 ann hold A{}
+        1s ann buy h1 Ann
+        1s ann pay o1 p1 ok 5000
+        2s ann order h2
+        2s ann cancel o2
+        2s ann order h3
+        3s org people erase ann@example.org house=2
+        3s org people erase Ann@example.org until=1s
+        3s org find Ann
+        3s org show o1
+        3s org people forget unpaid
+        3s org show forgotten
+        4s ann pay o3 p1 ok 5000
+        4s org people forget unpaid
+        4s org show forgotten
+        4s org refund o3
+        4s org people erase ann@example.org
+        4s org people forget all
+        4s org show forgotten
+        5s org repay o3 r9 ok 5000
+        5s org people forget all from=3
+        5s org show forgotten
+        5s org people forget all
+        5s org show forgotten
+        5s org find ann
+    "#]]);
+}
+
+#[test]
+fn much_is_done_in_steps() {
+    let mut world = World::new();
+    commands::script(&mut world, "0s org raise 3; 0s org sale passthrough");
+    world.is_repeating = true;
+    for number in 1..=600 {
+        let lines =
+            format!("1s u{number} hold A1; 1s u{number} order h{number} a@b.example; 1s u{number} cancel o{number}");
+        commands::script(&mut world, &lines);
+    }
+    for number in 2..=202 {
+        commands::script(&mut world, &format!("1s org sale fifo showtime={number}; 1s ann join showtime={number}"));
+    }
+    let lines = expect![[r#"
+        2s ann show traces                => 200 from Some(3)
+        2s org people erase a@b.example   => 256 mended, more to do
+        2s org people forget all from=256 => 512 mended, more to do
+        2s org show forgotten             => None
+        2s org people forget all from=512 => 600 mended
+        2s org people erase a@b.example   => 0 mended
+    "#]];
+    crate::transcript::check(lines, |left| world.run(left));
+    world.check_storage();
+}
