@@ -10,7 +10,7 @@ use crate::net::SimConnector;
 use crate::options::Options;
 use crate::trace::Trace;
 use crate::web;
-use crate::workload::{Client, Shop, bound, buy, close, correspond, keep_catalogue, organise, relay};
+use crate::workload::{Client, Shop, bound, buy, close, correspond, keep_accounts, keep_catalogue, organise, relay};
 use futures::FutureExt as _;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -92,6 +92,10 @@ impl Gateway {
             if self.options.relays > 0 {
                 let (correspondent, options, shop, dice) = named("correspondent");
                 tokio::spawn(correspond(correspondent, options, shop, dice));
+            }
+            if self.options.accounts > 0 {
+                let (people, options, shop, dice) = named("accounts");
+                tokio::spawn(keep_accounts(people, options, shop, dice));
             }
             for sink in ["relay-1", "relay-2"] {
                 let (reader, options, shop, dice) = named(sink);

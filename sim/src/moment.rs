@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-/// Something that happens to a line on a big night.
+/// Something that happens to a line or its people on a big night.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Moment {
     /// Somebody was called into the room that a silent buyer had left.
@@ -13,6 +13,12 @@ pub enum Moment {
     CalledAfterSoldOut,
     /// The deadlines of buyers moved, because their group had been without a leader.
     OutageBridged,
+    /// A refresh token that was replaced came again, and ended its session.
+    TokenReused,
+    /// Somebody came with an invitation code that another had used.
+    CodeUsed,
+    /// Somebody asked for a second place under another id.
+    SecondPlace,
 }
 
 impl fmt::Display for Moment {
@@ -22,6 +28,9 @@ impl fmt::Display for Moment {
             Self::CalledAgain => "called-again",
             Self::CalledAfterSoldOut => "called-after-sold-out",
             Self::OutageBridged => "outage-bridged",
+            Self::TokenReused => "token-reused",
+            Self::CodeUsed => "code-used",
+            Self::SecondPlace => "second-place",
         })
     }
 }

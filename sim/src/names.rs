@@ -29,7 +29,7 @@ pub(crate) fn is_taken(name: &str) -> bool {
     let sorts = ["buyer", "closer", "gateway", "node", "relay", "visitor", "visitors"];
     let names =
         ["caretaker", "inspector", "offender", "operator", "organiser", "promoter", "registrar", "sink", "world"];
-    [PROVIDER, "correspondent"].contains(&name)
+    [PROVIDER, "accounts", "correspondent"].contains(&name)
         || names.contains(&name)
         || name.split_once('-').is_some_and(|(sort, _)| sorts.contains(&sort))
 }

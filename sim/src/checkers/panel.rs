@@ -3,9 +3,9 @@
 use super::checker::Checker;
 use super::look::Look;
 use super::{
-    acknowledged, admitted, agreement, audits, chains, contract, delivered, draw, durability, elections, formed,
-    inventory, kept, line, linearizable, log_time, logs, money, monotony, one_answer, one_holder, outcomes, owners,
-    paid_once, provider, reads, replay, seats, served, tickets, views, waitlist,
+    acknowledged, admitted, agreement, audits, chains, contract, delivered, draw, durability, elections, families,
+    formed, inventory, kept, line, linearizable, log_time, logs, money, monotony, one_answer, one_holder, outcomes,
+    owners, paid_once, provider, reads, replay, seats, served, sessions, tickets, views, waitlist,
 };
 use crate::moment::Moment;
 use crate::player::Player;
@@ -81,6 +81,8 @@ pub fn all() -> Panel {
         Box::new(kept::Kept::default()),
         Box::new(provider::Provider::default()),
         Box::new(paid_once::PaidOnce::default()),
+        Box::new(sessions::Sessions::default()),
+        Box::new(families::Families::default()),
     ];
     Panel { player: Player::sparing(), checkers }
 }

@@ -123,6 +123,9 @@ impl Upgrade {
 /// One seed in this many has relays. Those seeds are odd, so they target no edge, which would need small segments.
 pub(crate) const RELAYS_EVERY: u64 = 10;
 
+/// One seed in this many has people with accounts. The first such seeds have none: scenarios are like them.
+const ACCOUNTS_EVERY: u64 = 7;
+
 /// In one seed of this many the cluster grows, and in every seed from [`GROWTH_FROM`] on.
 const GROWTH_EVERY: u64 = 5;
 const GROWTH_FROM: u64 = 1_000_000;
@@ -205,6 +208,8 @@ pub struct Options {
     pub gateways: usize,
     /// Relays, which share one sink in every shard.
     pub relays: usize,
+    /// People with accounts who are busy at one time.
+    pub accounts: usize,
     /// Buyers at each gateway.
     pub buyers: usize,
     /// The most time that a buyer thinks between two steps.
@@ -276,6 +281,7 @@ impl Options {
             seats: *dice.pick(&[60, 120, 300]),
             gateways: dice.within(1..=2) as usize,
             relays: 0,
+            accounts: if seed > ACCOUNTS_EVERY && seed.is_multiple_of(ACCOUNTS_EVERY) { 4 } else { 0 },
             buyers: dice.within(3..=8) as usize,
             think_max: dice.millis(50..=600),
             hold_ttl: Duration::from_secs(dice.within(3..=8)),
@@ -444,6 +450,9 @@ impl fmt::Display for Options {
         }
         if self.relays > 0 {
             writeln!(f, "  relays: {}", self.relays)?;
+        }
+        if self.accounts > 0 {
+            writeln!(f, "  accounts: {} people at a time", self.accounts)?;
         }
         writeln!(f, "  sale: {}", self.market)?;
         writeln!(f, "  web: {}", self.web)?;

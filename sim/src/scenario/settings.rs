@@ -178,6 +178,9 @@ pub(crate) const SETTINGS: &[Setting] = &[
     setting!("relays", "0", "0 to 3, from `relay-a` on; they and their receivers fail by themselves", |plan, value| {
         plan.options.set_relays(number(value, 0..=3)? as usize)
     }),
+    setting!("accounts", "0", "0 to 20 people at a time sign in, at a sale of their own with codes", |plan, value| {
+        plan.options.accounts = number(value, 0..=20)? as usize
+    }),
     setting!("attempts", "4", "of an HTTP client for one call", |plan, value| {
         plan.options.web.client.attempts_max = number(value, 1..=10)? as u32
     }),

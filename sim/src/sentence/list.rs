@@ -120,6 +120,9 @@ pub(crate) const DEMANDS: &[(Demand, &str)] = &[
     (Demand::Came(Moment::CalledAgain), "somebody who missed a call was called again"),
     (Demand::Came(Moment::CalledAfterSoldOut), "the line went on after it was sold out"),
     (Demand::Came(Moment::OutageBridged), "deadlines moved because of an outage"),
+    (Demand::Came(Moment::TokenReused), "an old refresh token ended its session"),
+    (Demand::Came(Moment::CodeUsed), "a used code was refused"),
+    (Demand::Came(Moment::SecondPlace), "a second place was refused"),
 ];
 
 /// Every pattern with its meaning.

@@ -15,7 +15,8 @@ const SCRIPT: &str = include_str!("../../page/run.js");
 const STYLE: &str = include_str!("../../page/page.css");
 
 /// Those who work for the house or for the simulator. They share one lane.
-const STAFF: [&str; 11] = [
+const STAFF: [&str; 12] = [
+    "accounts",
     "caretaker",
     "closer-",
     "correspondent",

@@ -5,6 +5,7 @@
 //! [`Stage::Closing`]. Draw everything from a `Dice` of its own name, so that the rest of the run stays the same. A
 //! sweep demands every command of the engine. Name what a visitor may be refused in `checkers/contract.rs`.
 
+mod accounts;
 mod buyers;
 mod caretaker;
 mod client;
@@ -19,6 +20,7 @@ mod storm;
 mod transfers;
 
 pub use crate::options::market::{Market, Opening};
+pub use accounts::keep_accounts;
 pub use buyers::buy;
 pub use caretaker::{bound, relay};
 pub use client::Client;

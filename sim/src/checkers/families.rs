@@ -1,0 +1,180 @@
+//! In a sale by invitation, an account and its former selves get no second place in line, and together no more seats than one
+//! buyer may have. Nobody joins without a code, and no code lets two people in.
+//!
+//! Such a sale of the simulator has no orders, and its limit stays as it is.
+
+use super::sessions::of_people;
+use super::{Checker, Look};
+use crate::history::Ask;
+use crate::moment::Moment;
+use crate::player::Told;
+use std::collections::{BTreeMap, BTreeSet};
+use vestibule_engine::{Denial, Event, EventRecord, HoldId, PeopleCommand, Refusal, ShardCommand, ShowtimeId, UserId};
+
+/// See the module's documentation.
+#[derive(Default)]
+pub struct Families {
+    limits: BTreeMap<ShowtimeId, u32>,
+    sales: BTreeMap<ShowtimeId, Sale>,
+    moments: Vec<Moment>,
+}
+
+#[derive(Default)]
+struct Sale {
+    /// The account of each former self.
+    heirs: BTreeMap<UserId, UserId>,
+    /// Who has come in with each code.
+    codes: BTreeMap<u128, UserId>,
+    /// The owner of each ticket.
+    owners: BTreeMap<u64, UserId>,
+    /// Tickets that certainly have not ended. Nothing is drawn, so a number is also a place.
+    live: BTreeSet<u64>,
+    /// The last place that was called.
+    cursor: u64,
+    holds: BTreeMap<HoldId, (UserId, usize)>,
+}
+
+impl Sale {
+    fn are_kin(&self, one: UserId, other: UserId) -> bool {
+        self.heirs.get(&one).unwrap_or(&one) == self.heirs.get(&other).unwrap_or(&other)
+    }
+
+    fn places(&self, user: UserId) -> Vec<u64> {
+        self.live.iter().copied().filter(|number| self.are_kin(self.owners[number], user)).collect()
+    }
+
+    fn has_passed(&self, user: UserId) -> bool {
+        self.codes.values().any(|other| self.are_kin(*other, user))
+    }
+
+    fn event(&mut self, event: &Event, limit: u32) -> Result<(), String> {
+        match event {
+            Event::QueueJoined { ticket, .. } | Event::QueueReturned { ticket } => {
+                if let Event::QueueJoined { user, .. } = event {
+                    self.owners.insert(ticket.0, *user);
+                }
+                let user = self.owners[&ticket.0];
+                self.live.insert(ticket.0);
+                if self.places(user).len() > 1 || !self.has_passed(user) {
+                    return Err(format!("{user} has the places {:?}, or has shown no code", self.places(user)));
+                }
+            }
+            Event::QueueAdmitted { to, .. } => self.cursor = *to,
+            Event::ClaimsMissed { from, to, .. } => self.live.retain(|number| !(from..=to).contains(&number)),
+            Event::AdmissionClaimed { ticket, .. } => _ = self.live.insert(ticket.0),
+            Event::QueueLeft { ticket } | Event::AdmissionDone { ticket } | Event::AdmissionExpired { ticket } => {
+                self.live.remove(&ticket.0);
+            }
+            Event::SeatsHeld { hold, user, places, .. } => {
+                self.holds.insert(*hold, (*user, places.seats.len()));
+                let taken: usize =
+                    self.holds.values().filter(|held| self.are_kin(held.0, *user)).map(|held| held.1).sum();
+                if taken > limit as usize {
+                    return Err(format!("{user} has {taken} seats under all ids, where {limit} are allowed"));
+                }
+            }
+            Event::HoldReleased { hold, .. } | Event::HoldExpired { hold, .. } => _ = self.holds.remove(hold),
+            _ => {}
+        }
+        Ok(())
+    }
+}
+
+impl Families {
+    fn event(&mut self, record: &EventRecord) -> Result<(), String> {
+        let Some((id, sale)) = record.showtime.and_then(|id| Some((id, self.sales.get_mut(&id)?))) else {
+            return Ok(());
+        };
+        sale.event(&record.event, self.limits[&id]).map_err(|what| format!("{id}: {what}"))
+    }
+
+    fn command(&mut self, told: &Told) -> Result<(), String> {
+        if let Ask::Shard(command) = &told.ask
+            && let ShardCommand::CreateShowtime(ask) = &**command
+        {
+            self.limits.insert(ask.showtime, ask.sale.seats_per_buyer_max);
+        }
+        self.moments.extend(match told.reply.result {
+            Err(Refusal::Denied(Denial::Used)) => Some(Moment::CodeUsed),
+            Err(Refusal::Denied(Denial::HasPlace)) => Some(Moment::SecondPlace),
+            _ => None,
+        });
+        let done = of_people(&told.ask).filter(|_| told.reply.result.is_ok() && !told.reply.replayed);
+        match done {
+            Some(PeopleCommand::SetGate(id, _)) => _ = self.sales.entry(*id).or_default(),
+            Some(PeopleCommand::Qualify { showtime, user, credentials, .. }) => {
+                if let Some(sale) = self.sales.get_mut(showtime).filter(|sale| !sale.has_passed(*user))
+                    && let Some(other) = credentials.code.and_then(|code| sale.codes.insert(code, *user))
+                {
+                    return Err(format!("{showtime}: one code has let in {other} and {user}"));
+                }
+            }
+            _ => {}
+        }
+        told.events.iter().try_for_each(|record| self.event(record))?;
+        let Some(PeopleCommand::Adopt { former, heir, showtimes }) = done else { return Ok(()) };
+        for (id, sale) in self.sales.iter_mut().filter(|(id, _)| showtimes.contains(id)) {
+            sale.heirs.entry(*former).or_insert(*heir);
+            let places = sale.places(*heir);
+            if places.iter().skip(1).any(|place| *place > sale.cursor) {
+                return Err(format!("{id}: {heir} has signed in, and keeps the places {places:?}"));
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Checker for Families {
+    fn name(&self) -> &'static str {
+        "families"
+    }
+
+    fn observe(&mut self, look: &Look) -> Result<(), String> {
+        look.played.iter().try_for_each(|played| {
+            played.due.iter().try_for_each(|record| self.event(record))?;
+            played.commands.iter().try_for_each(|told| self.command(told))
+        })
+    }
+
+    fn take_moments(&mut self) -> Vec<Moment> {
+        std::mem::take(&mut self.moments)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::stage::{Stage, joined};
+    use super::*;
+    use vestibule_engine::{Credentials, Gate, SeatId};
+
+    fn people(stage: &mut Stage, command: PeopleCommand) -> Look {
+        stage.run(ShardCommand::People(Box::new(command)))
+    }
+
+    /// The engine stands for a faulty one: its gate asks for nothing, and it is not told of the adoption.
+    fn check(mut stage: Stage, is_adopted: bool, code: u128, act: fn(&mut Stage, u128) -> Look) -> Result<(), String> {
+        let showtime = stage.showtime();
+        let mut looks = vec![stage.open(), people(&mut stage, PeopleCommand::SetGate(showtime, Gate::default()))];
+        for (user, code) in [(UserId(1), 1), (UserId(2), code)] {
+            let credentials = Credentials { code: Some(code), ..Credentials::default() };
+            looks.push(people(&mut stage, PeopleCommand::Qualify { showtime, user, credentials, joins: false }));
+        }
+        let adopt = PeopleCommand::Adopt { former: UserId(1), heir: UserId(2), showtimes: vec![showtime] };
+        looks.extend(is_adopted.then(|| people(&mut Stage::without_line(), adopt)));
+        looks.extend([act(&mut stage, 1), act(&mut stage, 2)]);
+        Families::default().observe(&joined(looks))
+    }
+
+    #[test]
+    fn a_shared_code_a_second_place_and_too_many_seats_are_noticed() {
+        use vestibule_engine::{Method, Sale};
+        let sale =
+            |method| Stage::new(Sale { method, seats_per_hold_max: 1, seats_per_buyer_max: 1, ..Sale::default() });
+        let hold = |stage: &mut Stage, user| stage.hold(UserId(user), &[SeatId(user as u32)]);
+        check(sale(Method::Fifo), false, 2, Stage::join).expect("they are two");
+        check(sale(Method::Fifo), false, 1, Stage::join).expect_err("they have one code");
+        check(sale(Method::Fifo), true, 2, Stage::join).expect_err("they are one, with two places");
+        check(sale(Method::Passthrough), false, 2, hold).expect("they are two");
+        check(sale(Method::Passthrough), true, 2, hold).expect_err("they are one, with two seats");
+    }
+}

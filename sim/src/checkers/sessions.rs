@@ -1,0 +1,146 @@
+//! No session that a client was told of is lost or doubled, and one that has ended never returns. Each has one refresh token
+//! that counts. A retry of the last refresh is granted, and any older token ends the session.
+
+use super::{Checker, Look};
+use crate::history::{Answer, Ask, Happening};
+use crate::moment::Moment;
+use crate::player::Told;
+use std::collections::{BTreeMap, BTreeSet};
+use vestibule_engine::{
+    AccountChange, NewSession, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery, ShardAnswer, ShardCommand,
+    ShardQuery, UserId,
+};
+
+/// See the module's documentation.
+#[derive(Default)]
+pub struct Sessions {
+    /// By the log: the sessions of each account, with the token that counts. `None` once it has ended.
+    accounts: BTreeMap<UserId, BTreeMap<u64, Option<u128>>>,
+    /// Those that clients were told of.
+    acknowledged: BTreeSet<(UserId, u64)>,
+    moments: Vec<Moment>,
+}
+
+/// The command, if it is about people.
+pub(super) fn of_people(ask: &Ask) -> Option<&PeopleCommand> {
+    let Ask::Shard(command) = ask else { return None };
+    if let ShardCommand::People(ask) = &**command { Some(ask) } else { None }
+}
+
+fn begun(ask: &Ask) -> Option<(UserId, &NewSession)> {
+    match of_people(ask)? {
+        PeopleCommand::Register(ask) => Some((ask.user, &ask.session)),
+        PeopleCommand::Change(user, AccountChange::SignIn(.., session)) => Some((*user, session)),
+        _ => None,
+    }
+}
+
+impl Sessions {
+    fn follow(&mut self, told: &Told) -> Result<(), String> {
+        let result = &told.reply.result;
+        if let Some((user, new)) = begun(&told.ask).filter(|_| result.is_ok()) {
+            let token = self.accounts.entry(user).or_default().entry(new.id).or_insert(Some(new.secret));
+            // A request that its group was allowed to forget is done again.
+            if token.is_none() && !told.is_anew {
+                return Err(format!("session {} of {user} had ended, and began again", new.id));
+            }
+            token.get_or_insert(new.secret);
+        }
+        let Some(PeopleCommand::Change(user, change)) = of_people(&told.ask) else { return Ok(()) };
+        let sessions = self.accounts.entry(*user).or_default();
+        match *change {
+            AccountChange::SignOut(id) if result.is_ok() => _ = sessions.insert(id, None),
+            AccountChange::Refresh { session, used, next } => {
+                let token = sessions.entry(session).or_default();
+                let goes_on = token.map(|token| token == used || token == next);
+                if result.as_ref().ok() != goes_on.map(|it| Outcome::Stored { version: it.into() }).as_ref() {
+                    return Err(format!("session {session} of {user} has token {token:?}, and {used} gave {result:?}"));
+                }
+                self.moments.extend((goes_on == Some(false)).then_some(Moment::TokenReused));
+                *token = (goes_on == Some(true)).then_some(next);
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+}
+
+impl Checker for Sessions {
+    fn name(&self) -> &'static str {
+        "sessions"
+    }
+
+    fn observe(&mut self, look: &Look) -> Result<(), String> {
+        for happening in &look.happenings {
+            if let Happening::Answered { call, answer: Answer::Reply(reply, _), .. } = happening {
+                self.acknowledged
+                    .extend(begun(&call.ask).filter(|_| reply.result.is_ok()).map(|(user, new)| (user, new.id)));
+            }
+        }
+        let commands = look.played.iter().flat_map(|played| &played.commands);
+        commands.filter(|told| !told.reply.replayed).try_for_each(|told| self.follow(told))
+    }
+
+    fn take_moments(&mut self) -> Vec<Moment> {
+        std::mem::take(&mut self.moments)
+    }
+
+    fn finish(&mut self, last: &Look) -> Result<(), String> {
+        let is_lost = |(user, id): &&(UserId, u64)| self.accounts.get(user).is_none_or(|all| !all.contains_key(id));
+        if let Some((user, id)) = self.acknowledged.iter().find(is_lost) {
+            return Err(format!("session {id} of {user} was acknowledged, and is not in the log"));
+        }
+        for (&user, sessions) in &self.accounts {
+            let wanted: Vec<_> = sessions.iter().filter_map(|(id, token)| Some((*id, (*token)?))).collect();
+            for ((node, _), replica) in last.replicas.iter().filter(|((_, group), _)| Some(*group) == user.home()) {
+                let mut found = match replica.ask(&ShardQuery::People(PeopleQuery::Account(user)))? {
+                    ShardAnswer::People(PeopleAnswer::Account(Some(account))) => {
+                        account.sessions.iter().map(|session| (session.id, session.secret)).collect()
+                    }
+                    _ => Vec::new(),
+                };
+                found.sort_unstable();
+                if found != wanted {
+                    return Err(format!("node {node} has the sessions {found:?} of {user}, not {wanted:?}"));
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::stage::{Stage, joined};
+    use super::*;
+    use vestibule_engine::{LanguageCode, Origin, PasswordHash, Proof, Registration, Wishes};
+
+    #[test]
+    fn a_session_that_is_lost_or_returns_and_a_token_that_works_twice_are_noticed() {
+        let mut stage = Stage::without_line();
+        let user = UserId::of_account(stage.group(), 1);
+        let session = NewSession { id: 1, secret: 10, device: String::new(), former: None };
+        let wishes = Wishes { name: String::new(), language: LanguageCode::USUAL, reminders: true, messages: true };
+        let origin =
+            Origin::Typed("a@b".to_owned(), PasswordHash { memory: 1, passes: 1, salt: [1; 16], hash: [1; 32] });
+        let change = |change| PeopleCommand::Change(user, change);
+        let refresh = |next| change(AccountChange::Refresh { session: 1, used: 10, next });
+        let [registered, first, retried, reused, again] = [
+            PeopleCommand::Register(Registration { user, wishes, origin, session: session.clone() }),
+            refresh(11),
+            refresh(11),
+            refresh(12),
+            change(AccountChange::SignIn(Proof::Password([1; 16]), None, session)),
+        ]
+        .map(|command| stage.run(ShardCommand::People(Box::new(command))));
+        let check = |looks: &[&Look]| Sessions::default().observe(&joined(looks.iter().copied().cloned()));
+        check(&[&registered, &first, &retried, &reused]).expect("the old token has ended it");
+        check(&[&registered, &first, &reused, &again]).expect_err("it has returned");
+        let mut granted = reused;
+        granted.played[0].commands[0].reply = first.played[0].commands[0].reply.clone();
+        check(&[&registered, &first, &granted]).expect_err("one token has two successors");
+        let mut sessions = Sessions::default();
+        sessions.observe(&Look { played: Vec::new(), ..registered }).expect("the log may still come");
+        sessions.finish(&Look::default()).expect_err("it never came");
+    }
+}

@@ -1,0 +1,227 @@
+//! People with accounts, at a sale of their own that asks for invitation codes. They come as guests, register or sign in, and are
+//! adopted. They refresh their sessions, show old tokens and sign out, and try to get more than one person may.
+
+use super::{Client, House, Shop, Stage};
+use crate::clock::EPOCH;
+use crate::dice::Dice;
+use crate::options::Options;
+use std::time::Duration;
+use tokio::time::sleep;
+use vestibule_engine::{
+    AccountChange, ActivateShowtime, Actor, AddressKey, Admission, Admits, ClaimAdmission, CreateShowtime, Credentials,
+    DirectoryCommand, Gate, GroupId, HoldSeats, JoinQueue, LanguageCode, Method, Millis, NewSession, OpenQueue, Origin,
+    Outcome, PasswordHash, PeopleCommand, PeopleQuery, Proof, Purpose, Refusal, Registration, Sale, ScheduleShowtime,
+    SeatChoice, SeatId, ShardCommand, ShardQuery, ShowtimeId, StaffCommand, TeamChange, Timestamp, UserId, Wishes,
+};
+
+/// The invitation codes are the numbers below this. People pick them blindly, so some pick one that was used.
+const CODES: u64 = 120;
+const PASSWORD: PasswordHash = PasswordHash { memory: 19_456, passes: 2, salt: [1; 16], hash: [2; 32] };
+/// The steps of one person. They are too few for more sessions than an account keeps.
+const STEPS: usize = 16;
+
+/// Puts the sale on, and plays its people until the run closes.
+pub async fn keep_accounts(client: Client, options: Options, shop: Shop, mut dice: Dice) {
+    let house = shop.await_house().await;
+    let caller = Caller { client, shop };
+    let Some((groups, showtime)) = caller.open(&house, &mut dice).await else { return };
+    let people = (0..options.accounts).map(|_| {
+        let (caller, mut dice, seats) = (&caller, Dice::new(dice.number(), "people"), options.seats);
+        async move {
+            while caller.goes_on() {
+                let dice = Dice::new(dice.number(), "a person");
+                Person { caller, dice, showtime, seats, selves: Vec::new(), sessions: Vec::new() }.live(groups).await;
+            }
+        }
+    });
+    futures::future::join_all(people).await;
+}
+
+struct Caller {
+    client: Client,
+    shop: Shop,
+}
+
+fn people(command: PeopleCommand) -> ShardCommand {
+    ShardCommand::People(Box::new(command))
+}
+
+impl Caller {
+    fn goes_on(&self) -> bool {
+        self.shop.stage() < Stage::Closing
+    }
+
+    /// Asks under ever new request ids until there is an answer. `None` once the run closes.
+    async fn insist<F>(&self, ask: impl Fn() -> F) -> Option<Result<Outcome, Refusal>>
+    where
+        F: Future<Output = Option<Result<Outcome, Refusal>>>,
+    {
+        while self.goes_on() {
+            if let Some(result) = ask().await {
+                return Some(result);
+            }
+            sleep(Duration::from_millis(100)).await;
+        }
+        None
+    }
+
+    async fn shard(&self, group: GroupId, command: ShardCommand) -> Option<Result<Outcome, Refusal>> {
+        self.insist(|| self.client.shard(group, command.clone())).await
+    }
+
+    async fn directory(&self, command: DirectoryCommand) -> Option<Outcome> {
+        self.insist(|| self.client.directory(command.clone())).await?.ok()
+    }
+
+    async fn change(&self, user: UserId, change: AccountChange) -> Option<Result<Outcome, Refusal>> {
+        self.shard(user.home()?, people(PeopleCommand::Change(user, change))).await
+    }
+
+    /// Gives the number of groups that keep accounts, and the showtime. In an upgrade that waits for the level.
+    async fn open(&self, house: &House, dice: &mut Dice) -> Option<(u32, ShowtimeId)> {
+        let staff = |command| self.directory(DirectoryCommand::Staff(Box::new(command)));
+        let Outcome::Stored { version: groups } = staff(StaffCommand::FixAccountGroups).await? else { return None };
+        let (organisation, seat_map) = (house.organisation, house.seat_map.clone());
+        let (prices, draw_secret) = (super::house::prices(&seat_map), [dice.number() as u8; 32]);
+        let (claim_ttl, session_ttl) = (Millis(2_000), Millis(3_000));
+        let admission = Admission { rate_per_minute: 600, active_max: 4, claim_ttl, session_ttl };
+        let sale = Sale { method: Method::Fifo, admission, hold_ttl: Millis(6_000), ..Sale::default() };
+        let sale = Sale { seats_per_hold_max: 2, seats_per_buyer_max: 2, ..sale };
+        let showtime = loop {
+            // Later than all other shows. The evening is taken if an earlier try was done after all.
+            let day = Duration::from_secs(86_400 * dice.within(300..=600));
+            let ask = ScheduleShowtime {
+                by: UserId(1),
+                event: house.event,
+                venue: house.venue,
+                seat_map_version: Some(1),
+                starts_at: Timestamp((EPOCH + day).as_millis() as u64),
+                prices: prices.clone(),
+                sale: sale.clone(),
+                draw_secret,
+            };
+            let ask = DirectoryCommand::ScheduleShowtime(ask);
+            if let Ok(Outcome::ShowtimeStored { showtime }) = self.insist(|| self.client.directory(ask.clone())).await?
+            {
+                break showtime.showtime;
+            }
+        };
+        let log = |change| staff(StaffCommand::Team(organisation, Actor::Operator, change));
+        let begun = log(TeamChange::Begin("gate".to_owned(), vec![showtime.to_string()])).await?;
+        for command in [
+            ShardCommand::CreateShowtime(CreateShowtime {
+                showtime,
+                organisation,
+                seat_map,
+                prices,
+                sale,
+                draw_secret,
+            }),
+            people(PeopleCommand::SetGate(showtime, Gate { admits: Admits::Invited, needs_work: false })),
+            people(PeopleCommand::AddCodes(showtime, (0..CODES.into()).collect())),
+            ShardCommand::OpenQueue(OpenQueue { showtime }),
+        ] {
+            self.shard(showtime.group(), command).await?.ok();
+        }
+        if let Outcome::Stored { version } = begun {
+            log(TeamChange::Conclude(version, Some(Vec::new()))).await;
+        }
+        self.directory(DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None })).await;
+        Some((u32::try_from(groups).ok()?, showtime))
+    }
+}
+
+struct Person<'a> {
+    caller: &'a Caller,
+    dice: Dice,
+    showtime: ShowtimeId,
+    seats: usize,
+    /// All their ids.
+    selves: Vec<UserId>,
+    /// Each with its token. The token before is one less. Those that have ended stay, and are tried again.
+    sessions: Vec<(u64, u128)>,
+}
+
+impl Person<'_> {
+    async fn live(&mut self, groups: u32) -> Option<()> {
+        let (caller, email) = (self.caller, format!("u{}@example.org", self.dice.number()));
+        let key = AddressKey::of_mail(&email);
+        let (home, link) = (key.home(groups), self.dice.wide());
+        let (user, session) = (UserId::of_account(home, self.dice.wide()), self.come_as_guest().await?);
+        let wishes = Wishes { name: "Ann".to_owned(), language: LanguageCode::USUAL, reminders: true, messages: true };
+        let ask = Registration { user, wishes, origin: Origin::Typed(email, PASSWORD), session: session.clone() };
+        caller.shard(home, people(PeopleCommand::Register(ask))).await?.ok()?;
+        self.selves.push(user);
+        self.go_on_as(user, &session).await?;
+        caller.change(user, AccountChange::PutLink(Purpose::Confirm, link, key)).await?.ok();
+        caller.change(user, AccountChange::Confirm(link)).await?.ok();
+        for _ in 0..STEPS {
+            sleep(self.dice.millis(20..=400)).await;
+            let at = self.dice.index(self.sessions.len());
+            let (session, token) = self.sessions[at];
+            match self.dice.within(0..=19) {
+                0..=3 => self.sign_in(user).await?,
+                4..=9 => {
+                    let refresh = AccountChange::Refresh { session, used: token, next: token + 1 };
+                    // The answer may also get lost between the gateway and the browser.
+                    for _ in 0..self.dice.within(1..=2) {
+                        caller.change(user, refresh.clone()).await?.ok();
+                    }
+                    self.sessions[at].1 += 1;
+                }
+                10 => _ = caller.change(user, AccountChange::Refresh { session, used: token - 1, next: 0 }).await?,
+                11 => _ = caller.change(user, AccountChange::SignOut(session)).await?,
+                12 if caller.goes_on() => {
+                    caller.client.read(home, ShardQuery::People(PeopleQuery::Account(user)), true).await;
+                }
+                _ => {
+                    let (showtime, user) = (self.showtime, *self.dice.pick(&self.selves));
+                    self.shop(user, ShardCommand::JoinQueue(JoinQueue { showtime, user })).await?;
+                }
+            }
+        }
+        Some(())
+    }
+
+    /// A new guest tries a code. Gives the session with which they would sign in.
+    async fn come_as_guest(&mut self) -> Option<NewSession> {
+        let (showtime, user) = (self.showtime, UserId(self.dice.wide()));
+        let credentials = Credentials { code: Some(self.dice.within(0..=CODES).into()), ..Credentials::default() };
+        self.shop(user, people(PeopleCommand::Qualify { showtime, user, credentials, joins: true })).await?;
+        self.selves.push(user);
+        let secret = 2 + u128::from(self.dice.number());
+        Some(NewSession { id: self.dice.number(), secret, device: String::new(), former: Some(user) })
+    }
+
+    /// A session id goes under one request id only: a try that came late would begin the session again.
+    async fn sign_in(&mut self, user: UserId) -> Option<()> {
+        let session = self.come_as_guest().await?;
+        let ask = AccountChange::SignIn(Proof::Password(PASSWORD.salt), None, session.clone());
+        match self.caller.client.shard(user.home()?, people(PeopleCommand::Change(user, ask))).await {
+            Some(Ok(_)) => self.go_on_as(user, &session).await,
+            _ => self.selves.pop().map(drop),
+        }
+    }
+
+    async fn go_on_as(&mut self, heir: UserId, session: &NewSession) -> Option<()> {
+        self.sessions.push((session.id, session.secret));
+        let (former, showtimes) = (session.former?, vec![self.showtime]);
+        self.caller.shard(self.showtime.group(), people(PeopleCommand::Adopt { former, heir, showtimes })).await?.ok();
+        self.caller.change(heir, AccountChange::Adopted(former)).await.map(drop)
+    }
+
+    /// Joins the line with this command, and holds a seat or two if it is their turn.
+    async fn shop(&mut self, user: UserId, join: ShardCommand) -> Option<()> {
+        let (caller, showtime) = (self.caller, self.showtime);
+        let Ok(Outcome::Queued { ticket, .. }) = caller.shard(showtime.group(), join).await? else { return Some(()) };
+        let ticket = ticket.number;
+        let claim = ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket });
+        if caller.shard(showtime.group(), claim).await?.is_ok() {
+            let seats = (0..self.dice.within(1..=2)).map(|_| SeatId(self.dice.index(self.seats) as u32)).collect();
+            let hold =
+                HoldSeats { showtime, user, ticket: Some(ticket), channel: None, choice: SeatChoice::Named(seats) };
+            caller.shard(showtime.group(), ShardCommand::HoldSeats(hold)).await?.ok();
+        }
+        Some(())
+    }
+}
