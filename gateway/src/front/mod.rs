@@ -14,11 +14,8 @@ mod edge;
 mod gateway;
 mod head;
 mod limits;
-<<<<<<< HEAD
 mod people;
-=======
 mod protect;
->>>>>>> w33b
 mod request_id;
 mod reserve;
 mod router;
