@@ -110,6 +110,10 @@ bench-peers *options:
 bench-opening *options:
     {{cluster_bench}} opening {{options}}
 
+# Sign-ins a second for a core, and what a storm of them costs the line.
+bench-sign-ins *options:
+    {{cluster_bench}} sign-ins {{options}}
+
 # 20,000 people buy while 100,000 wait.
 bench-night *options:
     {{cluster_bench}} night {{options}}

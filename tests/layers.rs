@@ -53,6 +53,25 @@ fn the_map_shows_the_floors() {
 }
 
 #[test]
+fn the_rules_of_rights_name_tests_that_exist() {
+    fn code_in(path: &Path) -> String {
+        match fs::read_dir(path) {
+            Ok(_) if path.ends_with("target") => String::new(),
+            Ok(entries) => entries.flatten().map(|entry| code_in(&entry.path())).collect(),
+            Err(_) if path.extension().is_some_and(|ending| ending == "rs") => read(path),
+            Err(_) => String::new(),
+        }
+    }
+    let code = ["gateway", "outbound", "picture", "proofs", "relay", "seatlist", "letters", "tests"];
+    let (code, page) =
+        (code.map(|folder| code_in(&repository().join(folder))).concat(), read(&repository().join("docs/rights.md")));
+    let cells = page.lines().filter_map(|line| line.rsplit('|').nth(1));
+    let tests: Vec<_> = cells.flat_map(|cell| cell.split('`').skip(1).step_by(2)).collect();
+    assert!(tests.len() > 50, "{tests:?}");
+    assert_none(tests.into_iter().filter(|test| !code.contains(&format!("fn {test}()"))).map(str::to_owned).collect());
+}
+
+#[test]
 fn uses_are_found_however_they_are_written() {
     let text = r##"
         use crate::{wal, state::{A, b as c}, node::{self, Node}};

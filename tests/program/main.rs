@@ -13,6 +13,7 @@ mod memory;
 mod metrics;
 mod money;
 mod operator;
+mod people;
 mod private;
 mod proxy;
 mod relay;

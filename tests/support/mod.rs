@@ -258,13 +258,19 @@ impl Cluster {
 
     /// A new cluster made of a backup, with one gateway.
     pub(crate) fn restore(backup: &Path, name: &str, nodes: usize) -> Self {
+        Self::restore_with(backup, name, nodes, &[])
+    }
+
+    /// The same with more options for `ctl restore`.
+    pub(crate) fn restore_with(backup: &Path, name: &str, nodes: usize, more: &[&str]) -> Self {
         let mut cluster = Self::prepare(nodes, 1);
         cluster.name = name.to_owned();
         let peers = cluster.peers();
         for id in 1..=nodes {
             let (data, id) = (cluster.node_data(id), id.to_string());
             let args = ["ctl", "restore", "--from", text(backup), "--data", text(&data), "--id", &id];
-            let output = vestibule(&args).args(["--peers", &peers, "--cluster", name]).output().expect("it runs");
+            let output =
+                vestibule(&args).args(["--peers", &peers, "--cluster", name]).args(more).output().expect("it runs");
             assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
         }
         cluster.start_all();

@@ -21,6 +21,7 @@ mod profile;
 mod relay;
 mod scale;
 mod searches;
+mod sign_ins;
 mod streams;
 
 use clap::{Parser, Subcommand};
@@ -62,6 +63,8 @@ enum What {
     Profile(profile::Sizes),
     /// The first seconds of an on-sale.
     Opening(opening::Sizes),
+    /// Sign-ins by password, alone and beside an opening.
+    SignIns(sign_ins::Sizes),
     /// A whole sale, while many wait.
     Night(night::Sizes),
     /// Memory and time at ten times the usual size.
@@ -109,6 +112,7 @@ async fn main() {
             What::Peers(sizes) => peers::run(&sizes).await,
             What::Profile(sizes) => profile::run(&sizes).await,
             What::Opening(sizes) => opening::run(&sizes).await,
+            What::SignIns(sizes) => sign_ins::run(&sizes).await,
             What::Night(sizes) => night::run(&sizes).await,
             What::Growth(sizes) => growth::run(&sizes).await,
             What::Scale(sizes) => scale::run(&sizes).await,

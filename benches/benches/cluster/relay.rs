@@ -170,7 +170,7 @@ async fn drain(nodes: &Nodes, gateway: &Gateway) {
 }
 
 /// A relay as a process of its own, killed when this is dropped.
-struct Relay(Child);
+pub(crate) struct Relay(Child);
 
 impl Drop for Relay {
     fn drop(&mut self) {
@@ -180,6 +180,11 @@ impl Drop for Relay {
 }
 
 impl Relay {
+    /// One that only sends mail.
+    pub(crate) async fn for_mail(nodes: &Nodes, smtp: &FakeSmtp) -> Self {
+        Self::start(nodes, Kind::Healthy, smtp, &[]).await.expect("the relay starts")
+    }
+
     /// `None` if it ends at once, as one does that is built without the clients of brokers.
     async fn start(nodes: &Nodes, kind: Kind, smtp: &FakeSmtp, brokers: &[AnyBroker]) -> Option<Self> {
         let (file, metrics, port) = (nodes.beside().join("relay.toml"), free_address(), smtp.port());

@@ -35,6 +35,7 @@ mod office;
 mod openapi;
 mod operators;
 mod organisers;
+mod others;
 mod pages;
 mod paying;
 mod prepared;

@@ -1,4 +1,4 @@
-//! Real mail servers and brokers for tests, and the troubles that they can have.
+//! Real mail servers, brokers and an issuer of OpenID Connect for tests, and the troubles that they can have.
 //!
 //! Each server has a fresh directory and free ports on loopback, and ends when it is dropped. Where its program is not
 //! installed, `start` says so and gives `None`. With `VESTIBULE_SERVERS=required` it panics instead, so CI skips nothing.
@@ -11,6 +11,7 @@ mod brokers;
 mod fake_endpoint;
 mod fake_smtp;
 mod imap;
+mod issuer;
 mod process;
 mod proxy;
 mod smtp;
@@ -21,6 +22,7 @@ pub use brokers::{AnyBroker, BrokerServer, Held, Kafka, Nats, Rabbit};
 pub use fake_endpoint::{FakeEndpoint, FakeHook};
 pub use fake_smtp::{FakeMail, FakeSmtp};
 pub use imap::ImapServer;
+pub use issuer::Issuer;
 pub use process::{Process, find_program, free_port, skip, wait_until};
 pub use proxy::Proxy;
 pub use smtp::{Received, SmtpServer};

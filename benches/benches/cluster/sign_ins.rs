@@ -1,0 +1,84 @@
+//! What a sign-in by password costs, and what a storm of them costs those who join a line at the same gateway.
+
+use crate::crowd::{Crowd, HEADING};
+use crate::gateway::{Gateway, OnSale};
+use crate::http::{Proxy, Request};
+use crate::processes::{Nodes, cpu_time};
+use crate::relay::Relay;
+use clap::Args;
+use futures::StreamExt;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::{Duration, Instant};
+use vestibule_servers::FakeSmtp;
+
+#[derive(Debug, Args)]
+pub(crate) struct Sizes {
+    /// How many try to sign in at once. Who is turned away tries again after a second.
+    #[arg(long, default_value_t = 1_000)]
+    storm: usize,
+    /// How many join the line in a second.
+    #[arg(long, default_value_t = 5_000)]
+    joins: usize,
+    /// For so many seconds.
+    #[arg(long, default_value_t = 10)]
+    seconds: usize,
+}
+
+const PASSWORD: &str = "plums ripen in october";
+const JSON: &str = "content-type: application/json\r\n";
+
+/// Measures and prints.
+pub(crate) async fn run(args: &Sizes) {
+    let nodes = Nodes::start(1);
+    nodes.settle(&nodes.client()).await;
+    let smtp = FakeSmtp::start().await;
+    let _relay = Relay::for_mail(&nodes, &smtp).await;
+    let gateways = [Gateway::with_options(&nodes, &["--password-threads", "1"]).await];
+    let (proxy, signed_in) = (Proxy::new(gateways[0].address, args.storm), AtomicUsize::new(0));
+    // Comes again until there is room.
+    let send = async |path: &str, number: usize| {
+        let name = if path.ends_with("register") { r#", "name": "A. Buyer""# } else { "" };
+        let body = format!(r#"{{"email": "{number}@example.org", "password": "{PASSWORD}"{name}}}"#);
+        loop {
+            let answer = proxy.ask(Request::post(path, JSON, &body)).await.expect("an answer");
+            match answer.status {
+                200 | 201 => return signed_in.fetch_add(1, Ordering::Relaxed),
+                503 => tokio::time::sleep(Duration::from_secs(1)).await,
+                status => panic!("{status}: {}", answer.body()),
+            }
+        }
+    };
+    let each_once = async |path: &str| {
+        futures::stream::iter(0..args.storm).map(|number| send(path, number)).buffer_unordered(8).count().await
+    };
+    each_once("/api/v1/auth/register").await;
+    let used = || nodes.pids().into_iter().chain([gateways[0].id()]).map(cpu_time).sum::<Duration>();
+    let (before, begun) = (used(), Instant::now());
+    let count = each_once("/api/v1/auth/login").await as f64;
+    let (a_second, for_a_core) = (count / begun.elapsed().as_secs_f64(), count / (used() - before).as_secs_f64());
+    println!(
+        "{a_second:.0} sign-ins a second with one thread; {for_a_core:.0} for each second of a core, with the nodes"
+    );
+
+    println!("{:>16} {HEADING}", "sign-ins a second");
+    for storm in [0, args.storm] {
+        let (sale, crowd) = (OnSale::with_line(&nodes, &gateways[0], 20_000, 500).await, Crowd::new(&gateways));
+        let (before, begun) = (signed_in.load(Ordering::Relaxed), Instant::now());
+        let again_and_again = async |number| {
+            loop {
+                send("/api/v1/auth/login", number).await;
+            }
+        };
+        let storm = futures::future::join(
+            futures::future::join_all((0..storm).map(again_and_again)),
+            std::future::pending::<()>(),
+        );
+        let people = tokio::select! {
+            people = crowd.arrive(&sale, args.joins * args.seconds, args.joins as f64) => people,
+            _ = storm => unreachable!("the storm does not end"),
+        };
+        assert_eq!(people.len(), args.joins * args.seconds, "somebody got no place");
+        let rate = (signed_in.load(Ordering::Relaxed) - before) as f64 / begun.elapsed().as_secs_f64();
+        println!("{rate:>17.0} {}", crowd.line("join"));
+    }
+}

@@ -1,0 +1,103 @@
+//! Keys turn by an operator's certificate only, and a restored cluster repeats erasures.
+
+use crate::support::{Cluster, ask, eventually, refusal};
+use serde_json::{Value, json};
+use std::sync::Arc;
+use std::time::Duration;
+use vestibule_cluster::tls::{Tls, TlsConnector};
+use vestibule_cluster::{Consistency, GrpcCluster, ProposeError};
+use vestibule_engine::{
+    Directory, DirectoryCommand, DirectoryQuery, Envelope, GrantRole, GroupId, Role, RotateTokenKey, StaffQuery, UserId,
+};
+
+const PATIENCE: Duration = Duration::from_secs(30);
+
+fn printed(cluster: &Cluster, args: &[&str]) -> String {
+    eventually("ctl succeeds", || {
+        let output = cluster.ctl(args).output().expect("the binary runs");
+        output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
+    })
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_gateway_neither_turns_keys_nor_becomes_an_operator() {
+    let cluster = Cluster::start_secured(1, 1);
+    printed(&cluster, &["rotate-keys"]);
+    let (staff, operator) = (cluster.token(), printed(&cluster, &["token", "--admin"]));
+    let statuses = || {
+        [(&staff, "venues"), (&operator, "admin/organisations")].map(|(token, path)| {
+            let head = format!("GET /api/v1/{path} HTTP/1.1\r\nAuthorization: Bearer {token}");
+            ask(cluster.http_address(), &head, "")[9..12].to_owned()
+        })
+    };
+    eventually("both tokens count", || (statuses() == ["200"; 2]).then_some(()));
+
+    let (nodes, security) = (cluster.node_list(), cluster.security("gateway"));
+    for command in [&["rotate-keys"][..], &["token", "--admin"], &["sign-in", "--admin"]] {
+        let security: Vec<_> = security.iter().map(String::as_str).collect();
+        let says = refusal(&[&["ctl"], command, &["--nodes", &nodes], &security].concat());
+        assert!(says.contains("operator"), "{command:?}: {says}");
+    }
+    // The nodes refuse it too, to a gateway that does not keep to the rules.
+    let [authority, certificate, key] = [1, 3, 5].map(|at| std::fs::read(&security[at]).expect("it is there"));
+    let tls = Tls::from_pem(&authority, &certificate, &key).expect("they fit");
+    let nodes: Arc<dyn vestibule_cluster::Cluster> = GrpcCluster::new(vec![nodes], Arc::new(TlsConnector(tls)));
+    let (by, user) = (UserId(1), UserId(2));
+    for command in [
+        DirectoryCommand::GrantRole(GrantRole {
+            by,
+            user,
+            expected_version: None,
+            organisation: None,
+            role: Role::Admin,
+        }),
+        DirectoryCommand::RotateTokenKey(RotateTokenKey { expected_version: None, add: None, retire: None }),
+    ] {
+        let told = nodes.propose::<Directory>(GroupId::DIRECTORY, &Envelope { request: None, command }, PATIENCE).await;
+        assert!(matches!(told, Err(ProposeError::Forbidden(_))), "{told:?}");
+    }
+    let query = DirectoryQuery::Staff(StaffQuery::OperatorKey);
+    let told = nodes.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, PATIENCE).await;
+    assert!(told.is_err());
+    let query = DirectoryQuery::Staff(StaffQuery::Keys);
+    nodes
+        .query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, PATIENCE)
+        .await
+        .expect("the others");
+
+    printed(&cluster, &["rotate-keys"]);
+    assert_eq!(statuses(), ["200"; 2], "the old keys overlap");
+    printed(&cluster, &["rotate-keys", "--lost"]);
+    eventually("neither counts", || (statuses() == ["401"; 2]).then_some(()));
+    cluster.call(&cluster.token(), "GET", "/venues", &Value::Null);
+}
+
+#[test]
+fn a_restored_cluster_repeats_what_was_erased_since() {
+    let root = tempfile::tempdir().expect("a temporary directory");
+    let [backup, list] = ["backup", "erasures"].map(|name| root.path().join(name).display().to_string());
+    let old = Cluster::start(1, 1);
+    let staff = old.token();
+    let showtime = old.sell(&staff, &["--method", "passthrough"]);
+    let guest = old.call("", "POST", "/auth/guest", &Value::Null)["accessToken"].take();
+    let guest = guest.as_str().expect("a token");
+    let hold = old.call(guest, "POST", &format!("/showtimes/{showtime}/holds"), &json!({"best": {"quantity": 1}}));
+    let order = old.call(guest, "POST", "/orders", &json!({"holdId": hold["holdId"], "email": "ann@example.org"}));
+    let order = format!("/orders/{}", order["orderId"].as_str().expect("an id"));
+    old.call(guest, "POST", &format!("{order}/payments"), &json!({"method": {"type": "card", "token": "tok_ok"}}));
+    printed(&old, &["backup", "--out", &backup]);
+    old.call(&staff, "POST", "/erasures", &json!({"email": "ann@example.org"}));
+    let words = printed(&old, &["erasures"]);
+    assert!(words.starts_with("erasure:") && !words.contains("ann"), "{words}");
+    std::fs::write(&list, words).expect("it can be written");
+    drop(old);
+
+    let names_her = |cluster: &Cluster| cluster.call(&staff, "GET", &order, &Value::Null).to_string().contains("ann@");
+    let told = Cluster::restore_with(backup.as_ref(), "second", 1, &["--erasures", &list]);
+    eventually("she is erased again", || (!names_her(&told)).then_some(()));
+    drop(told);
+    let untold = Cluster::restore(backup.as_ref(), "third", 1);
+    assert!(names_her(&untold));
+    printed(&untold, &["erasures", "--repeat", &list]);
+    assert!(!names_her(&untold));
+}
