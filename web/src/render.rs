@@ -13,7 +13,7 @@ use crate::{
 };
 use fluent_bundle::FluentArgs;
 use minijinja::{
-    AutoEscape, Environment, Error, ErrorKind, HtmlEscape, UndefinedBehavior, Value, context,
+    AutoEscape, Environment, Error, ErrorKind, HtmlEscape, State, UndefinedBehavior, Value, context,
     value::{Kwargs, Serde, ValueKind},
 };
 use qrcode::EcLevel;
@@ -98,6 +98,7 @@ fn template(view: &View, details: &Details) -> &'static str {
         View::Statement(_) => "house/money/statement.html",
         View::Payout(_) => "house/money/payout.html",
         View::Post(page) => page.template(),
+        View::People(page) => page.template(),
         View::Planner(planner) => match planner.now {
             PlanStep::Show(_) => "house/plan/show.html",
             PlanStep::House(_) => "house/plan/house.html",
@@ -182,6 +183,7 @@ fn data(view: &View) -> Value {
         View::Statement(view) => Serde(view).into(),
         View::Payout(view) => Serde(view).into(),
         View::Post(view) => Serde(view).into(),
+        View::People(view) => Serde(view).into(),
     }
 }
 
@@ -269,6 +271,12 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
     });
 
     pages.add_filter("code", |text: &str| Value::from_safe_string(with_code(text)));
+
+    // Whether whoever looks at a page of a house has this scope.
+    pages.add_function("may", |state: &State<'_, '_>, scope: &str| -> Result<bool, Error> {
+        let colleague = state.lookup("details").unwrap_or_default().get_attr("colleague")?;
+        Ok(colleague.is_none() || colleague.get_attr("scopes")?.try_iter()?.any(|own| own.as_str() == Some(scope)))
+    });
 
     pages.add_function("iso", |at: Value| moment(&at).map(|at| at.iso()));
     let words = with(texts);

@@ -282,6 +282,7 @@ fn with_texts(mut view: View, text: &str) -> View {
         }
         View::Payout(payout) => payout.rows.iter_mut().for_each(|row| row.label = other()),
         View::Post(page) => post_with_texts(page, text),
+        View::People(page) => people_with_texts(page, text),
         View::SignIn(_) | View::Problem(_) | View::PaidElsewhere(_) => {}
     }
     view
@@ -306,6 +307,33 @@ fn post_with_texts(page: &mut crate::views::PostPage, text: &str) {
             texts.extend(all.flat_map(|mail| [&mut mail.from, &mut mail.to, &mut mail.subject]));
         }
     }
+    texts.into_iter().for_each(|known| text.clone_into(known));
+}
+
+fn people_with_texts(page: &mut crate::views::PeoplePage, text: &str) {
+    use crate::views::Topic;
+    let typed = page.forms.values.iter_mut().filter(|(name, _)| !["role", "admits", "id"].contains(&name.as_str()));
+    let mut texts: Vec<&mut String> = typed.map(|(_, value)| value).collect();
+    let mut lists = Vec::new();
+    match &mut page.topic {
+        Topic::Account(it) => {
+            texts.extend(
+                it.email.iter_mut().chain(&mut it.new_email).chain(it.passkey.iter_mut().map(|new| &mut new.name)),
+            );
+            lists.extend([&mut it.houses, &mut it.passkeys, &mut it.providers, &mut it.sessions]);
+        }
+        Topic::Work { houses } => lists.push(houses),
+        Topic::Team { members, invitations, .. } => lists.extend([members, invitations]),
+        Topic::Keys { keys, .. } => {
+            texts.extend(keys.iter_mut().flat_map(|it| it.bounds.iter_mut().chain([&mut it.name])))
+        }
+        Topic::Log { deeds, .. } => {
+            texts.extend(deeds.iter_mut().flat_map(|it| it.detail.iter_mut().chain([&mut it.name])))
+        }
+        Topic::Organisations { houses } => texts.extend(houses.iter_mut().map(|house| &mut house.name)),
+        _ => {}
+    }
+    texts.extend(lists.into_iter().flatten().flat_map(|line| [&mut line.name, &mut line.email]));
     texts.into_iter().for_each(|known| text.clone_into(known));
 }
 

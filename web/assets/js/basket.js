@@ -199,6 +199,9 @@ export class Basket {
     } else if (code === "need_not_stated" && seats.some((/** @type {string} */ id) => this.chosen.has(id))) {
       for (const id of seats) this.chosen.delete(id);
       this.onTrouble("need", seats);
+    } else if (code === "not_eligible") {
+      this.isStuck = true;
+      location.assign(`/showtimes/${this.showtime}/entry`);
     } else if (ENDED.includes(code) || answer.status === 401) {
       this.end();
     } else {

@@ -16,6 +16,8 @@ mod details;
 mod money;
 #[path = "office.rs"]
 mod office;
+#[path = "people.rs"]
+mod people;
 #[path = "planner.rs"]
 mod planner;
 #[path = "post.rs"]
@@ -155,6 +157,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     office::add_all(&mut samples);
     money::add_all(&mut samples);
     post::add_all(&mut samples);
+    people::add_all(&mut samples);
     samples
 }
 

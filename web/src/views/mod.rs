@@ -15,6 +15,7 @@ mod letter;
 mod line;
 mod money;
 mod order;
+mod people;
 mod planner;
 mod post;
 mod problem;
@@ -49,6 +50,7 @@ pub use order::{
     Checkout, FieldProblem, MoneyBack, MyTickets, Order, OrderCard, OrderLine, OrderState, Pass, PassState, Pay,
     PlacePage, TestCard, Typed,
 };
+pub use people::{AccountView, Asks, Colleague, DeedRow, HouseRow, KeyRow, Listed, NewPasskey, PeoplePage, Topic};
 pub use planner::{
     CurrencyChoice, DraftRow, Drawing, HousePart, HouseStep, LimitsStep, Missing, PlanNote, PlanStep, Planner,
     PriceField, PricedGroup, PricesStep, ReviewStep, SavedField, ScheduleStep, ShowStep, TakenHouse, VenueChoice,
@@ -131,4 +133,6 @@ pub enum View {
     Payout(PayoutPage),
     /// A page about mail or webhooks.
     Post(PostPage),
+    /// A page about accounts, teams, or who may take part in a sale.
+    People(PeoplePage),
 }

@@ -40,6 +40,12 @@ pub struct Details {
     pub cluster: ClusterDetails,
     /// What is sent by mail and in other ways.
     pub relayed: super::Relayed,
+    /// The member who looks at a page of their house. Without one, the page offers everything.
+    pub colleague: Option<super::Colleague>,
+    /// An order of a house: who did what to it.
+    pub deeds: Vec<super::DeedRow>,
+    /// The line and the seats: what the sale asks of somebody who has no place yet.
+    pub asks: Option<super::Asks>,
     /// Seats: the id of the ticket for whose session there can be more time.
     pub session: Option<String>,
     /// How many seconds that is, from when the visitor asks for it.

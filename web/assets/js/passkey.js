@@ -1,0 +1,55 @@
+// Passkeys. The browser makes or uses one, and the form sends its answer as base64url.
+
+import { all, one } from "./dom.js";
+
+const ALGORITHMS = [-7, -8, -257]; // ES256, EdDSA, RS256
+
+/** @param {string} text */
+function decode(text) {
+  return Uint8Array.from(atob(text.replace(/-/g, "+").replace(/_/g, "/")), (letter) => letter.charCodeAt(0));
+}
+
+/** @param {ArrayBuffer | null} bytes */
+function encode(bytes) {
+  return btoa(String.fromCharCode(...new Uint8Array(bytes ?? new ArrayBuffer(0)))).replace(/\+/g, "-").replace(/\//g, "_").replace(/=/g, "");
+}
+
+/** Asks the device, and gives the fields of its answer. @param {HTMLFormElement} form */
+async function ask(form) {
+  const challenge = decode(String(new FormData(form).get("challenge")));
+  const { user, name = "" } = form.dataset;
+  const key = /** @type {PublicKeyCredential} */ (await (user
+    ? navigator.credentials.create({
+      publicKey: {
+        challenge,
+        rp: { id: location.hostname, name: location.hostname },
+        user: { id: decode(user), name, displayName: name },
+        pubKeyCredParams: ALGORITHMS.map((alg) => ({ type: "public-key", alg })),
+        authenticatorSelection: { residentKey: "required", requireResidentKey: true, userVerification: "required" },
+        attestation: "none",
+      },
+    })
+    : navigator.credentials.get({ publicKey: { challenge, rpId: location.hostname, userVerification: "required" } })));
+  const answer = /** @type {AuthenticatorAttestationResponse & AuthenticatorAssertionResponse} */ (key.response);
+  const own = user
+    ? { attestation: answer.attestationObject }
+    : { authenticatorData: answer.authenticatorData, signature: answer.signature, user: answer.userHandle };
+  return { id: key.rawId, clientData: answer.clientDataJSON, ...own };
+}
+
+for (const form of /** @type {HTMLFormElement[]} */ (all("form[data-passkey]"))) {
+  form.addEventListener("submit", async (event) => {
+    event.preventDefault();
+    const failure = one(".error", form);
+    failure?.setAttribute("hidden", "");
+    try {
+      for (const [name, bytes] of Object.entries(await ask(form))) {
+        one(`[name=${name}]`, form)?.remove();
+        form.append(Object.assign(document.createElement("input"), { type: "hidden", name, value: encode(bytes ?? null) }));
+      }
+      form.submit();
+    } catch {
+      failure?.removeAttribute("hidden");
+    }
+  });
+}

@@ -1,0 +1,180 @@
+//! Accounts, teams, and who may take part in a sale.
+
+use super::details::{like, with};
+use super::{DAY, OPENING, Sample, moment, show};
+use vestibule_web::View;
+use vestibule_web::views::{
+    AccountView, Asks, Colleague, DeedRow, Forms, HouseRow, KeyRow, Listed, NewPasskey, PeoplePage, SignIn, Topic,
+};
+
+const STEPS: &str = "register forgotten mailed reset confirm confirm-password link move over failed taken closed invited \
+    invited-new invited-known invited-other no-scope no-house authorize leaving vouched";
+const DONE: &str = "saved removed mailed confirmed password signed-out proved left invited erased erasing nobody";
+const WRONG: &str = "short long common credentials password code passkey often in-use last-way last-admin member exists full \
+    no-mail has-shows name provider within-year showtimes months count codes invitation used entry";
+const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key remove-key retention close reopen venue event \
+    draft publish move prices cancel-show sale queue message block unblock code area readdress link resend refund transfer \
+    cancel-order bank statement seller mail webhook entry erase something-new";
+const SCOPES: [&str; 12] =
+    ["shows", "door", "orders", "money", "reports", "sales", "post", "audit", "privacy", "team", "buyers", "openid"];
+const ANN: (&str, &str) = ("email", "ann.byrne@example.org");
+
+fn add<'a>(samples: &'a mut Vec<Sample>, name: &str, topic: Topic, values: &[(&str, &str)]) -> &'a mut Forms {
+    let mut forms = Forms::default();
+    forms.values = values.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect();
+    let sample = like(samples, "home", &format!("people-{name}"));
+    if matches!(topic, Topic::Team { .. } | Topic::Keys { .. } | Topic::Log { .. } | Topic::Gate { .. }) {
+        sample.details.colleague = Some(colleague("admin", &SCOPES[..10]));
+    }
+    (sample.details.relayed.mail, sample.details.relayed.mailbox) = (true, name == "mailed");
+    sample.view = View::People(PeoplePage { topic, forms, onward: "?next=%2Ftickets".to_owned() });
+    let View::People(page) = &mut sample.view else { unreachable!("it was just set") };
+    &mut page.forms
+}
+
+fn colleague(role: &'static str, scopes: &[&'static str]) -> Colleague {
+    let mut colleague = Colleague::default();
+    (colleague.who, colleague.scopes) = (Some(("Ann Byrne".to_owned(), role)), scopes.to_vec());
+    colleague
+}
+
+fn listed(name: &str, role: &'static str, is_marked: bool) -> Listed {
+    let email = format!("{}@example.org", name.to_lowercase().replace(' ', "."));
+    Listed { id: "1".to_owned(), name: name.to_owned(), email, role, at: Some(moment(OPENING)), is_marked }
+}
+
+fn providers() -> Vec<(String, String)> {
+    vec![("github".to_owned(), "GitHub".to_owned())]
+}
+
+fn deed(action: &str) -> DeedRow {
+    let is_refund = action == "refund";
+    DeedRow {
+        at: moment(OPENING),
+        actor: ["person", "key", "operator"][action.len() % 3],
+        name: "Ann Byrne".to_owned(),
+        action: action.to_owned(),
+        detail: vec![if action == "retention" { "24" } else { "Tom Kelly" }.to_owned(), "door".to_owned()],
+        subjects: is_refund
+            .then(|| ("order_13".to_owned(), Some("/organiser/orders/order_13".to_owned())))
+            .into_iter()
+            .collect(),
+        more: u64::from(is_refund),
+        is_done: action != "bank",
+    }
+}
+
+pub(super) fn add_all(samples: &mut Vec<Sample>) {
+    of_accounts(samples);
+    of_teams(samples);
+    of_gates(samples);
+}
+
+fn of_accounts(samples: &mut Vec<Sample>) {
+    let told = [ANN, ("house", "Abbey Theatre"), ("role", "door"), ("program", "Shop"), ("url", "#on")];
+    for step in STEPS.split(' ') {
+        add(samples, step, Topic::Step { step }, &told);
+    }
+    let sign_in = || Topic::SignIn { challenge: "AAAA".to_owned(), providers: providers() };
+    add(samples, "sign-in", sign_in(), &[]);
+    for done in DONE.split(' ') {
+        add(samples, &format!("done-{done}"), sign_in(), &[]).done = Some(done.to_owned());
+    }
+    for why in WRONG.split(' ') {
+        let field = if why == "credentials" { "page" } else { "password" };
+        add(samples, &format!("wrong-{why}"), sign_in(), &[ANN]).wrong.insert(field.to_owned(), why);
+    }
+    for (way, name) in ["again", "password", "passkey", "app"].into_iter().enumerate() {
+        let challenge = (way > 1).then(|| "AAAA".to_owned());
+        let topic = Topic::Verify { has_factor: way > 1, has_app: way > 2, has_password: way > 0, challenge };
+        add(samples, &format!("verify-{name}"), topic, &[]);
+    }
+    let secret = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP".to_owned();
+    let address = format!("otpauth://totp/tickets.example:ann?secret={secret}");
+    add(samples, "authenticator", Topic::Authenticator { address, secret }, &[]);
+    add(samples, "factor", Topic::Factor { passkey: NewPasskey::default() }, &[]);
+    add(samples, "recovery", Topic::Recovery { codes: vec!["K7QM-2XPD-9RTW-4HNB".to_owned(); 10] }, &told);
+    let houses = vec![listed("Abbey Theatre", "admin", false), listed("The Gate", "finance", false)];
+    add(samples, "work", Topic::Work { houses: houses.clone() }, &[]);
+    let full = AccountView {
+        email: Some(ANN.1.to_owned()),
+        new_email: Some("ann@example.net".to_owned()),
+        has_password: true,
+        has_app: true,
+        recovery: 9,
+        passkey: Some(NewPasskey::default()),
+        houses,
+        passkeys: vec![listed("Safari, iPhone", "", false)],
+        providers: vec![listed("GitHub", "", true), listed("University", "", false)],
+        sessions: vec![listed("Firefox, Linux", "", true), listed("Safari, iPhone", "", false), listed("", "", false)],
+        ..AccountView::default()
+    };
+    add(samples, "account", Topic::Account(Box::new(full)), &[("name", "Ann Byrne"), ("reminders", "1")]);
+    let linked = AccountView { email: Some(ANN.1.to_owned()), is_confirmed: true, ..AccountView::default() };
+    add(samples, "account-linked", Topic::Account(Box::new(linked)), &[]);
+    add(samples, "account-bare", Topic::Account(Box::default()), &[]);
+}
+
+fn of_teams(samples: &mut Vec<Sample>) {
+    let roles = [("door", 1..2), ("staff", 1..3), ("finance", 2..5), ("organizer", 1..8), ("admin", 1..10)];
+    let roles = roles.map(|(role, scopes)| (role, SCOPES[scopes].to_vec())).to_vec();
+    let members = vec![listed("Ann Byrne", "admin", true), listed("Tom Kelly", "door", false)];
+    let invitations = vec![listed("Maeve Walsh", "staff", false)];
+    add(samples, "team", Topic::Team { members, invitations, roles: roles.clone() }, &[]);
+    add(samples, "team-none", Topic::Team { members: Vec::new(), invitations: Vec::new(), roles }, &[]);
+    let key = |used_at| KeyRow {
+        id: "key_13".to_owned(),
+        name: "Shop".to_owned(),
+        scopes: vec!["shows", "buyers"],
+        bounds: vec!["showtime_13".to_owned()],
+        ends_at: moment(OPENING + 90 * DAY),
+        used_at,
+    };
+    let (keys, scopes) = (vec![key(None), key(Some(moment(OPENING)))], SCOPES.map(|scope| (scope, false)).to_vec());
+    let made = Some(("key_13".to_owned(), format!("vst_{}", "k7Qm2".repeat(14))));
+    add(samples, "keys", Topic::Keys { keys, scopes: scopes.clone(), made }, &[]);
+    add(samples, "keys-none", Topic::Keys { keys: Vec::new(), scopes, made: None }, &[]);
+    let unlimited = DeedRow { detail: vec!["0".to_owned()], ..deed("retention") };
+    let deeds = ACTIONS.split(' ').map(deed).chain([unlimited]).collect();
+    add(samples, "log", Topic::Log { deeds, older: Some("/organiser/log?before=7".to_owned()) }, &[]);
+    add(samples, "log-none", Topic::Log { deeds: Vec::new(), older: None }, &[]);
+    add(samples, "privacy", Topic::Privacy { asks: false }, &[("months", "24")]);
+    add(samples, "privacy-asks", Topic::Privacy { asks: true }, &[ANN]);
+    let house = |name: &str, members| HouseRow {
+        id: format!("org_{members}"),
+        name: name.to_owned(),
+        members,
+        is_closed: members == 0,
+    };
+    let houses = vec![house("Abbey Theatre", 7), house("The Gate", 0)];
+    add(samples, "organisations", Topic::Organisations { houses }, &[("id", "org_7")]);
+    add(samples, "organisations-none", Topic::Organisations { houses: Vec::new() }, &[]);
+    let operator = like(samples, "home", "people-operator");
+    (operator.view, operator.frame.path) = (View::SignIn(SignIn { code: None, over: false }), "/cluster".to_owned());
+    let order = with(samples, "house-order", "box-office");
+    (order.colleague, order.deeds) = (Some(colleague("staff", &SCOPES[..3])), vec![deed("refund"), deed("resend")]);
+    let list = samples.iter().find(|it| matches!(&it.view, View::Evenings(list) if !list.rows.is_empty()));
+    let list = list.expect("a list of evenings").name.clone();
+    like(samples, &list, "people-door").details.colleague = Some(colleague("door", &SCOPES[..2]));
+}
+
+fn of_gates(samples: &mut Vec<Sample>) {
+    let made = vec!["K7QM-2XPD-9RTW".to_owned(); 3];
+    let gate = Topic::Gate { show: show(), providers: providers(), codes: 200, used: 31, made };
+    add(samples, "gate", gate, &[("admits", "confirmed")]);
+    let asks = |admits| Asks { admits, provider: "GitHub".to_owned(), needs_work: admits == "invited" };
+    let cases = [
+        ("confirmed", "sign-in"),
+        ("confirmed", "confirm"),
+        ("provider", "provider"),
+        ("provider", "link"),
+        ("shop", "shop"),
+        ("invited", "code"),
+    ];
+    for (admits, name) in cases {
+        let (lacks, challenge) = ((name != "code").then_some(name), Some(r#"{"parameters":{}}"#.to_owned()));
+        let topic = Topic::Entry { show: show(), asks: asks(admits), lacks, challenge };
+        add(samples, &format!("entry-{name}"), topic, &[("url", "/account/with/github")]);
+    }
+    with(samples, "queue-outside", "gate").asks = Some(asks("confirmed"));
+}
