@@ -17,6 +17,8 @@ const ACTIONS: &str = "invite withdraw join role remove leave sign-out add-key r
     cancel-order bank statement seller mail webhook entry erase something-new";
 const SCOPES: [&str; 12] =
     ["shows", "door", "orders", "money", "reports", "sales", "post", "audit", "privacy", "team", "buyers", "openid"];
+const CHALLENGE: &str =
+    r#"{"parameters":{"algorithm":"PBKDF2/SHA-256","cost":1,"keyLength":32,"keyPrefix":"0","nonce":"00","salt":"00"}}"#;
 const ANN: (&str, &str) = ("email", "ann.byrne@example.org");
 
 fn add<'a>(samples: &'a mut Vec<Sample>, name: &str, topic: Topic, values: &[(&str, &str)]) -> &'a mut Forms {
@@ -172,7 +174,7 @@ fn of_gates(samples: &mut Vec<Sample>) {
         ("invited", "code"),
     ];
     for (admits, name) in cases {
-        let (lacks, challenge) = ((name != "code").then_some(name), Some(r#"{"parameters":{}}"#.to_owned()));
+        let (lacks, challenge) = ((name != "code").then_some(name), Some(CHALLENGE.to_owned()));
         let topic = Topic::Entry { show: show(), asks: asks(admits), lacks, challenge };
         add(samples, &format!("entry-{name}"), topic, &[("url", "/account/with/github")]);
     }
