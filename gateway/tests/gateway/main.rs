@@ -5,6 +5,7 @@
 mod support;
 
 mod about;
+mod account_mails;
 mod amend;
 mod box_office;
 mod buyers;
@@ -14,6 +15,7 @@ mod choosing;
 mod colleagues;
 mod compact;
 mod console;
+mod crowds;
 mod demand;
 mod drafts;
 mod draws;
