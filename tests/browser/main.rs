@@ -7,6 +7,7 @@ mod mail;
 mod money;
 mod office;
 mod organiser;
+mod people;
 mod scripts;
 mod seats;
 mod simulator;

@@ -248,6 +248,15 @@ impl Cluster {
         Self::start_with(nodes, gateways, true)
     }
 
+    /// A node and a gateway, and the public address of that. Browsers make no passkeys for `127.0.0.1`.
+    pub(crate) fn start_at_localhost() -> (Self, String) {
+        let mut cluster = Self::prepare(1, 1);
+        let site = format!("http://localhost:{}", cluster.http_address().port());
+        cluster.more_of_gateways = vec!["--public-url", site.clone().leak()].leak();
+        cluster.start_all();
+        (cluster, site)
+    }
+
     /// Nodes and a gateway that takes endpoints for webhooks on loopback.
     pub(crate) fn start_for_webhooks(nodes: usize) -> Self {
         let mut cluster = Self::prepare(nodes, 1);

@@ -16,6 +16,7 @@ use http::header;
 use std::str::FromStr;
 use std::sync::Arc;
 use vestibule_api::Code;
+use vestibule_api::hex::hex;
 use vestibule_engine::{Role, UserId};
 
 /// The longest form, in bytes: a thousand seats with long names fit.
@@ -139,6 +140,12 @@ impl Visit {
         Ok(())
     }
 
+    /// Who will send the forms of the page that is being made.
+    pub(super) fn next_sender(&mut self) -> UserId {
+        let key = self.key.insert(hex(&self.desk.ids.draw().to_be_bytes()));
+        self.caller.map_or_else(|| guest_of(key), |caller| caller.user)
+    }
+
     /// The user who sent the form. A first visitor becomes a guest, whose id is derived from the page's key, so that a
     /// double click makes only one.
     pub(super) async fn sender(&mut self, form: &Form) -> Result<Caller, Problem> {
@@ -148,9 +155,7 @@ impl Visit {
         if !self.desk.config.guests {
             return Err(Fault::from(TokenFault::Guest).into());
         }
-        let mut user = [0; 16];
-        user.copy_from_slice(&digest(&[b"guest", form.page_key.as_bytes()])[..16]);
-        let user = UserId(u128::from_be_bytes(user));
+        let user = guest_of(&form.page_key);
         let cookie = session::guest_cookie(&self.desk, user).await?;
         self.keep(cookie);
         let grant = Grant::Access { role: Role::Guest, organisation: None };
@@ -158,4 +163,10 @@ impl Visit {
         self.caller = Some(caller);
         Ok(caller)
     }
+}
+
+fn guest_of(page_key: &str) -> UserId {
+    let mut user = [0; 16];
+    user.copy_from_slice(&digest(&[b"guest", page_key.as_bytes()])[..16]);
+    UserId(u128::from_be_bytes(user))
 }

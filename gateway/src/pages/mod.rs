@@ -14,10 +14,12 @@
 //! `about`: what all of them tell of a show and its seller. `short_link`: tickets, and
 //! `place`: a place opened on another device. `problem`: error pages. `organiser`: pages for the staff of a house.
 //! `contact`: how to hear of one's turn. `mailbox`: that of the demo, and `letter_frame`: a mail within a page.
+//! `people`: accounts, teams, and who may take part in a sale; `asks`: what the page of a show says of that.
 //! `cluster`, `deliveries`: the pages for operators. `api`: the JSON calls, for programmers.
 
 mod about;
 mod api;
+mod asks;
 mod assets;
 mod catalogue;
 mod checkout;
@@ -38,6 +40,7 @@ mod order_money;
 mod orders;
 mod organiser;
 mod paying;
+mod people;
 mod place;
 mod position;
 pub(crate) mod problem;
@@ -172,6 +175,52 @@ table! {
     POST "/organiser/showtimes/{showtime}/seats/release" House(Sales, "unblock") => organiser::seats::release;
     POST "/organiser/showtimes/{showtime}/seats/code" House(Sales, "code") => organiser::seats::make_code;
     POST "/organiser/showtimes/{showtime}/seats/area" House(Sales, "area") => organiser::seats::size_area;
+    GET "/account" Anybody => people::account::show;
+    POST "/account" Anybody => people::account::act;
+    GET "/account/sign-in" Anybody => people::sign_in::show;
+    POST "/account/sign-in" Anybody => people::sign_in::take;
+    GET "/account/register" Anybody => people::sign_in::show_register;
+    POST "/account/register" Anybody => people::sign_in::register;
+    GET "/account/reset" Anybody => people::sign_in::show_forgotten;
+    POST "/account/reset" Anybody => people::sign_in::ask_reset;
+    GET "/account/reset/{token}" Anybody => people::links::show_reset;
+    POST "/account/reset/{token}" Anybody => people::links::reset;
+    GET "/account/confirm/{token}" Anybody => people::links::show_confirm;
+    POST "/account/confirm/{token}" Anybody => people::links::confirm;
+    GET "/account/link/{token}" Anybody => people::links::show_link;
+    POST "/account/link/{token}" Anybody => people::links::take_link;
+    GET "/account/move/{token}" Anybody => people::links::show_move;
+    POST "/account/move/{token}" Anybody => people::links::take_address;
+    GET "/account/verify" Anybody => people::factors::show_verify;
+    POST "/account/verify" Anybody => people::factors::verify;
+    GET "/account/factor" Anybody => people::factors::show_choice;
+    POST "/account/factor" Anybody => people::factors::choose_passkey;
+    GET "/account/authenticator" Anybody => people::factors::show_app;
+    POST "/account/authenticator" Anybody => people::factors::set_app;
+    GET "/account/with/{provider}" Anybody => people::others::leave;
+    GET "/account/with/{provider}/back" Anybody => people::others::come_back;
+    GET "/account/authorize" Anybody => people::others::ask;
+    POST "/account/authorize" Anybody => people::others::answer;
+    GET "/vouched/{token}" Anybody => people::others::show_vouched;
+    POST "/vouched/{token}" Anybody => people::others::take_vouched;
+    GET "/account/work" Anybody => people::work::show;
+    POST "/account/work" Anybody => people::work::choose;
+    GET "/invitations/{token}" Anybody => people::work::show_invitation;
+    POST "/invitations/{token}" Anybody => people::work::accept;
+    GET "/showtimes/{showtime}/entry" Anybody => people::entry::show_entry;
+    POST "/showtimes/{showtime}/entry" Owner => people::entry::pass;
+    GET "/organiser/showtimes/{showtime}/entry" House(Sales) => people::entry::show_gate;
+    POST "/organiser/showtimes/{showtime}/entry" House(Sales, "entry") => people::entry::change_gate;
+    GET "/organiser/team" House(Team) => people::team::show_team;
+    POST "/organiser/team" House(Team) => people::team::change_team;
+    GET "/organiser/keys" House(Team) => people::team::show_keys;
+    POST "/organiser/keys" House(Team) => people::team::change_keys;
+    GET "/organiser/privacy" House(Privacy) => people::team::show_privacy;
+    POST "/organiser/privacy" House(Privacy) => people::team::set_retention;
+    POST "/organiser/privacy/erase" House(Privacy, "erase") => people::team::erase;
+    GET "/organiser/log" House(Audit) => people::log::show;
+    GET "/cluster/organisations" Admin => people::organisations::show;
+    POST "/cluster/organisations" Admin => people::organisations::change;
     GET "/assets/{hash}/{*path}" Anybody => assets::show;
     GET "/sw.js" Anybody => assets::worker;
     GET "/pictures/{event}/{name}/{size}" Anybody => about::picture;

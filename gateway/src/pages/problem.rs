@@ -11,7 +11,7 @@ use http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use serde_json::Value;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
-use vestibule_web::views::{Details, Fault, Problem as Shown, SignIn};
+use vestibule_web::views::{Details, Fault, Forms, PeoplePage, Problem as Shown, SignIn, Topic};
 use vestibule_web::{Frame, View};
 
 /// Paths for programs. They get JSON, whatever they accept.
@@ -39,9 +39,13 @@ pub(crate) async fn page(
     request_id: &str,
 ) -> Option<Response> {
     let site = desk.site();
-    let is_for_organisers = uri.path().starts_with("/organiser") || uri.path() == "/cluster";
+    let is_for_organisers = uri.path().starts_with("/organiser") || uri.path().starts_with("/cluster");
     let view = match problem.status() {
         StatusCode::UNAUTHORIZED if is_for_organisers => View::SignIn(SignIn { code: None, over: false }),
+        StatusCode::FORBIDDEN if problem.member("scope").is_some() => {
+            let topic = Topic::Step { step: "no-scope" };
+            View::People(PeoplePage { topic, forms: Forms::default(), onward: String::new() })
+        }
         StatusCode::FORBIDDEN if is_for_organisers && problem.code() == Code::WrongRole => {
             View::SignIn(SignIn { code: None, over: false })
         }

@@ -4,6 +4,7 @@
 //!   outside ─join─▶ in line ─▶ called ─claim─▶ seats ─hold─▶ seats held ─▶ checkout ─order─▶ /orders/{id}
 //! ```
 
+use super::asks::entry_path_of;
 use super::form::Form;
 use super::orders::order_path;
 use super::scene::{Scene, as_of, bill_of, left, path_of, pay_path_of};
@@ -19,7 +20,7 @@ use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_cluster::Consistency;
-use vestibule_engine::{HoldId, OrderState, OrderView, ShowtimeId, TicketId};
+use vestibule_engine::{HoldId, OrderState, OrderView, QueueState, ShowtimeId, TicketId};
 use vestibule_web::View;
 use vestibule_web::views::{Bought, Loss, Notice};
 
@@ -49,13 +50,17 @@ pub(super) async fn show(Id(id): Id<ShowtimeId>, mut visit: Visit, query: Query)
     }
 }
 
-/// Shows the page of a refused form again, with the entered values and the reason.
+/// Shows the page of a refused form again, with the entered values and the reason. Whoever has yet to pass the gate of the sale
+/// is led there.
 pub(super) async fn again(
     id: ShowtimeId,
     mut visit: Visit,
     query: &Query,
     refused: Refused<'_>,
 ) -> Result<Response, Problem> {
+    if refused.problem.code() == Code::NotEligible {
+        return visit.go_on(&entry_path_of(id), None, None);
+    }
     visit.path = path_of(id);
     draw(id, visit, query, Some(refused), None).await
 }
@@ -163,6 +168,10 @@ async fn draw(
             (View::Line(view), renew_after)
         }
     };
+    let is_new = scene.standing.ticket.is_none() && scene.standing.holds.is_empty() && scene.standing.orders.is_empty();
+    if is_new && scene.status.overage().is_none() && scene.status.view.state != QueueState::Closed {
+        Box::pin(visit.tell_asks(id)).await;
+    }
     visit.details.relayed = desk.relayed(id.group()).await;
     visit.details.seats = seats::details(&desk, &scene, &view, query).await?;
     let status = refused.as_ref().map_or(StatusCode::OK, |refused| refused.problem.status());

@@ -4,6 +4,7 @@ use super::orders::keep_seconds;
 use super::scene::bill_of;
 use super::values::{money, show};
 use super::visit::{FrameSettings, Visit, patiently};
+use crate::desk::people::OwnOrder;
 use crate::desk::{left_of, quantity};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
@@ -28,13 +29,24 @@ pub(super) async fn show_all(visit: Visit, headers: HeaderMap) -> Result<Respons
     list(visit, &headers, StatusCode::OK).await
 }
 
-/// What the visitor has bought in this browser, and what links have opened in it.
+/// What the visitor has bought in this browser or with the address of their account, and what links have opened in it.
 pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCode) -> Result<Response, Problem> {
     let desk = visit.desk.clone();
     let (mut things, mut is_complete) = match visit.caller {
         Some(caller) => patiently(|| desk.see_everything(caller)).await?,
         None => (Belongings::default(), true),
     };
+    if let Some(caller) = visit.caller.filter(|caller| caller.session().is_ok()) {
+        // The rest of the list does not depend on the group that keeps the account.
+        let (found, has_all) = Box::pin(desk.orders_by_address(caller)).await.unwrap_or_default();
+        is_complete &= has_all;
+        for OwnOrder { order, code } in found {
+            if let Some(code) = code.filter(|_| things.orders.iter().all(|own| own.order != order.order)) {
+                visit.details.ticket.paths.insert(order.order.to_string(), short_link(&code));
+                things.orders.push(order);
+            }
+        }
+    }
     let codes = remembered(&visit, headers);
     for opened in join_all(codes.iter().map(|code| desk.open_link(code))).await {
         match opened {

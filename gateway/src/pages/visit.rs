@@ -22,8 +22,8 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
-use vestibule_engine::{GroupId, HoldId, OrderId, PaymentId, ShowtimeId};
-use vestibule_web::views::{Details, Notice, Turn};
+use vestibule_engine::{Actor, GroupId, HoldId, OrderId, PaymentId, ShowtimeId};
+use vestibule_web::views::{Colleague, Details, Notice, Turn};
 use vestibule_web::{Frame, Language, View};
 
 /// How long a message waits for the next page to show it.
@@ -43,6 +43,12 @@ pub(super) struct Visit {
     pub(super) desk: Arc<Desk>,
     /// The visitor. `None` for a first visitor, who becomes a guest with the first form.
     pub(super) caller: Option<Caller>,
+    /// Who has passed the check of a route of a house, or of operators.
+    pub(super) on_duty: Option<Caller>,
+    /// The showtime whose gate this browser has passed last, and the version of that gate.
+    pub(super) passed: Option<String>,
+    /// The key of the page's forms, if it had to be known before the page is made.
+    pub(super) key: Option<String>,
     pub(super) language: Language,
     /// The address at which this page can be opened by GET.
     pub(super) path: String,
@@ -154,6 +160,9 @@ impl FromRequestParts<Arc<Desk>> for Visit {
         Ok(Self {
             desk: Arc::clone(desk),
             caller,
+            on_duty: parts.extensions.get().copied(),
+            passed: session::cookie(&parts.headers, "passed", &site),
+            key: None,
             language: language::of(query, &parts.headers, &site),
             path: language::without_settings(parts.uri.path(), query),
             details: Box::default(),
@@ -243,14 +252,17 @@ impl Visit {
         view: &View,
         settings: FrameSettings,
     ) -> Result<Response, Problem> {
-        let key = hex(&self.desk.ids.draw().to_be_bytes());
+        let key = self.key.take().unwrap_or_else(|| hex(&self.desk.ids.draw().to_be_bytes()));
         let site = self.desk.site();
         if self.confirmation.is_some() {
             // It is shown only once.
             self.cookies.push(session::set_cookie("said", "", 0, &site)?);
         }
-        if is_for_buyers(view) {
+        if is_for_buyers(view) || matches!(view, View::People(_)) && self.on_duty.is_none() {
             self.find_turns().await?;
+        }
+        if let Some(caller) = self.on_duty.filter(|caller| caller.session().is_ok()) {
+            self.details.colleague = Some(Box::pin(colleague(&self.desk, caller)).await);
         }
         let mut frame = Frame::new(self.language, self.path, key);
         frame.house = settings.heading;
@@ -328,6 +340,16 @@ impl Visit {
         let headers = [(header::LOCATION, location), (header::CACHE_CONTROL, HeaderValue::from_static("no-store"))];
         Ok(with_cookies((StatusCode::SEE_OTHER, headers).into_response(), self.cookies))
     }
+}
+
+/// A member as the pages of their house show them. A page does without the name if the directory does not tell it.
+async fn colleague(desk: &Desk, caller: Caller) -> Colleague {
+    let mut colleague = Colleague::default();
+    colleague.scopes = caller.scopes.names();
+    if let Ok((Actor::Person(_, name), Some(rank))) = desk.actor(caller).await {
+        colleague.who = Some((name, rank.as_str()));
+    }
+    colleague
 }
 
 fn is_for_buyers(view: &View) -> bool {

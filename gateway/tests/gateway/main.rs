@@ -34,6 +34,7 @@ mod operators;
 mod organisers;
 mod pages;
 mod paying;
+mod people_pages;
 mod prepared;
 mod presence;
 mod providers;

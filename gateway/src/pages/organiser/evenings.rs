@@ -11,6 +11,7 @@ use axum::response::Response;
 use futures::stream::{self, StreamExt};
 use http::StatusCode;
 use std::cmp::Reverse;
+use vestibule_api::rights::Scope;
 use vestibule_cluster::Consistency;
 use vestibule_web::View;
 use vestibule_web::views::{DraftRow, Evening, Evenings};
@@ -29,6 +30,7 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
     let drafts = patiently(|| desk.drafts_of(house)).await?;
     let draft_count = drafts.len() as u64;
     if query.text("drafts").is_some() {
+        caller.may(Scope::Sales)?;
         let drafts = Some(draft_rows(&desk, caller, drafts).await?);
         let settings = FrameSettings { heading: desk.house_name(house).await, ..FrameSettings::default() };
         return visit
@@ -51,8 +53,10 @@ pub(crate) async fn list(caller: Caller, mut visit: Visit, query: Query) -> Resu
     let rows = stream::iter(evenings).map(|(id, _, bill)| async move {
         let showtime = desk.mirror.showtime(id).await.ok()?;
         let figures = match showtime.status().await {
-            Ok(status) => figures(desk, caller, &showtime, Some(&bill), &status).await.ok(),
-            Err(_) => None,
+            Ok(status) if caller.may(Scope::Reports).is_ok() => {
+                figures(desk, caller, &showtime, Some(&bill), &status).await.ok()
+            }
+            _ => None,
         };
         Some((Evening { show: show(&showtime, Some(&bill)), figures }, (showtime, bill)))
     });

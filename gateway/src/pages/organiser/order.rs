@@ -10,6 +10,7 @@ use crate::http::extract::{Id, Query};
 use crate::http::links::{place_link, short_link};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
+use crate::pages::people::log;
 use crate::pages::scene::bill_of;
 use crate::pages::values::{items, moment, money, order_number, show};
 use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
@@ -24,6 +25,10 @@ use vestibule_web::View;
 use vestibule_web::views::{
     Fact, FieldProblem, Happened, HouseOrder, Moment, Noted, OrderDone, SavedField, TicketLink, Typed,
 };
+
+/// How many entries of the audit log the page of an order shows, and how long it waits for them.
+const DEEDS_MAX: u32 = 50;
+const DEEDS_PATIENCE: std::time::Duration = std::time::Duration::from_secs(1);
 
 pub(super) fn path_of(id: OrderId) -> String {
     format!("/organiser/orders/{id}")
@@ -249,6 +254,11 @@ pub(super) async fn draw(
     let notice = extras.refused.as_ref().filter(|_| !is_beside).and_then(notice_of);
     visit.details.seen = marks(&fields(&order.email, name.as_deref()));
     visit.details.theirs = extras.theirs;
+    // An order can be seen while the directory, which keeps the log, does not answer.
+    let deeds = desk.see_deeds(showtime.info.organisation, None, Some(id.to_string()), DEEDS_MAX);
+    if let Ok(Ok(deeds)) = tokio::time::timeout(DEEDS_PATIENCE, deeds).await {
+        visit.details.deeds = deeds.into_iter().rev().map(|(_, deed)| log::row(deed, zone.as_deref())).collect();
+    }
     visit.details.ticket.number = order_number(id);
     if order.state == OrderState::Completed {
         let code = patiently(|| desk.link_code(caller, id)).await?;

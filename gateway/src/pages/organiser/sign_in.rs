@@ -5,10 +5,12 @@ use crate::ground::fault::Fault;
 use crate::http::problem::Problem;
 use crate::http::session;
 use crate::pages::form::Form;
+use crate::pages::people::sign_in::sign_out;
 use crate::pages::visit::{FrameSettings, Visit, patiently};
 use axum::extract::Path;
 use axum::response::Response;
 use http::StatusCode;
+use http::request::Parts;
 use vestibule_api::Code;
 use vestibule_web::View;
 use vestibule_web::views::SignIn;
@@ -43,8 +45,14 @@ pub(crate) async fn take(Path(code): Path<String>, mut visit: Visit, form: Form)
     }
 }
 
-/// `POST /organiser/sign-out`
-pub(crate) async fn leave(mut visit: Visit, _: Form) -> Result<Response, Problem> {
+/// `POST /organiser/sign-out`. The session of an account ends too: it would let the next person at this browser back in.
+pub(crate) async fn leave(mut visit: Visit, parts: Parts, _: Form) -> Result<Response, Problem> {
+    if let Some((caller, _)) = session::organiser(&visit.desk, &parts).await? {
+        patiently(|| visit.desk.sign_out(caller)).await?;
+    }
+    if visit.caller.is_some_and(|caller| caller.session().is_ok()) {
+        sign_out(&mut visit, &parts.headers).await?;
+    }
     let cookie = session::no_organiser(&visit.desk.site())?;
     visit.keep(cookie);
     visit.go_on("/", None, None)

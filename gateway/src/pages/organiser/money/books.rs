@@ -14,6 +14,7 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use std::collections::BTreeSet;
+use vestibule_api::Code;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{BY_TRANSFER, LedgerLine};
 use vestibule_payments::bank::statement::{BadFile, LINES_MAX};
@@ -48,8 +49,13 @@ pub(crate) async fn save_bank(caller: Caller, visit: Visit, form: Form) -> Resul
         return draw(caller, visit, Extras { refused: Some(Refused { form: &form, wrong }), ..Extras::default() })
             .await;
     }
-    patiently(|| desk.change_seller(caller, house, &form.key, &texts)).await?;
-    visit.go_on(&format!("{PATH}?done=bank#bank"), None, None)
+    match patiently(|| desk.change_seller(caller, house, &form.key, &texts)).await {
+        Ok(_) => visit.go_on(&format!("{PATH}?done=bank#bank"), None, None),
+        Err(problem) if problem.code() == Code::SignInAgain => {
+            visit.go_on(&format!("/account/verify?next={PATH}%23bank"), None, None)
+        }
+        Err(problem) => Err(problem),
+    }
 }
 
 /// The page after a file was refused: `of` is the form that sent it.
