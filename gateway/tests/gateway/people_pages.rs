@@ -72,7 +72,7 @@ async fn colleague<'a>(post: &'a Post, admin: &mut Browser<'_>, name: &str, role
 #[tokio::test(start_paused = true)]
 async fn a_buyer_registers_confirms_elsewhere_and_finds_the_order_of_a_guest() {
     let post = Post::open().await;
-    post.sold("Stalls-A-1").await;
+    post.sold("A-1").await;
     post.mails::<1>().await;
     let (mut laptop, mut phone) = (Browser::new(&post.world), Browser::new(&post.world));
     see(&mut laptop, "/account", "Forgot your password?").await;
@@ -150,7 +150,7 @@ async fn the_second_step_comes_before_the_account_and_leads_only_to_this_site() 
 #[tokio::test(start_paused = true)]
 async fn an_admin_invites_two_colleagues_and_one_leaves() {
     let post = Post::open().await;
-    let order = format!("/organiser/orders/{}", post.sold("Stalls-A-1").await.id);
+    let order = format!("/organiser/orders/{}", post.sold("A-1").await.id);
     post.mails::<1>().await;
     let mut ann = colleague(&post, &mut signed_in(&post.world, HOUSE).await, "ann", "admin").await;
     let mut tom = colleague(&post, &mut ann, "tom", "door").await;
@@ -208,7 +208,11 @@ async fn an_operator_makes_a_house_and_invites_somebody_who_has_an_account() {
 #[tokio::test(start_paused = true)]
 async fn a_gate_asks_for_a_code_and_for_work_or_for_an_account() {
     let post = Post::open().await;
-    let show = format!("/showtimes/{}", post.world.showtime(json!({"method": "fifo"})).await);
+    let show = format!(
+        "/showtimes/{}",
+        post.world.showtime(json!({"method": "fifo", "opensAt": "2026-11-20T09:00:00Z"})).await
+    );
+    post.world.pass(SECOND).await;
     let (entry, join) = (format!("{show}/entry"), format!("{show}/join"));
     let mut house = signed_in(&post.world, HOUSE).await;
     house.open(&format!("/organiser{entry}")).await;
@@ -253,7 +257,7 @@ async fn a_key_is_shown_once_vouches_for_a_buyer_and_asks_who_somebody_is() {
     assert!(!house.open("/organiser/keys").await.says(&secret));
 
     let vouch = post.world.post("/buyers").token(&secret).json(json!({"subject": "7", "showtimeId": post.showtime}));
-    let url = text(&vouch.send().await.expect(StatusCode::OK)["url"]);
+    let url = text(&vouch.send().await.expect(StatusCode::CREATED)["url"]);
     let mut buyer = Browser::new(&post.world);
     buyer.open(url.strip_prefix(ORIGIN).unwrap()).await;
     send(&mut buyer, &[], "Hamlet").await;
@@ -275,7 +279,7 @@ async fn a_key_is_shown_once_vouches_for_a_buyer_and_asks_who_somebody_is() {
 #[tokio::test(start_paused = true)]
 async fn a_house_is_asked_before_it_erases_somebody() {
     let post = Post::open().await;
-    let order = format!("/organiser/orders/{}", post.sold("Stalls-A-1").await.id);
+    let order = format!("/organiser/orders/{}", post.sold("A-1").await.id);
     let (mut house, erase) = (signed_in(&post.world, HOUSE).await, "/organiser/privacy/erase");
     house.open("/organiser/privacy").await;
     send(&mut house, &[("months", "a year")], "from 1 to 120").await;
