@@ -32,6 +32,7 @@ mod metrics;
 mod node;
 mod open_files;
 mod payments;
+mod people;
 mod plan;
 mod programme;
 mod recover;
