@@ -55,6 +55,9 @@ async fn only_those_who_run_the_cluster_touch_it() {
                 ("POST", "/cluster/deliveries") => {
                     call.header("content-type", "application/x-www-form-urlencoded").body("key=1&sink=mail&do=retry")
                 }
+                ("POST", "/cluster/organisations") => {
+                    call.header("content-type", "application/x-www-form-urlencoded").body("key=1&do=make&name=Opera")
+                }
                 ("POST", "/api/v1/admin/sinks/{sink}/dead-letters") => call.json(json!({"action": "retry"})),
                 ("POST", "/api/v1/admin/nodes") => call.json(json!({"id": 4, "address": "10.0.0.4:7101"})),
                 ("POST", "/api/v1/admin/groups/{id}/transfer") => call.json(json!({"to": 3})),
