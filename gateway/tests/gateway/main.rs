@@ -38,6 +38,7 @@ mod organisers;
 mod others;
 mod pages;
 mod paying;
+mod people_pages;
 mod prepared;
 mod presence;
 mod privacy;
