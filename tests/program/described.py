@@ -12,13 +12,20 @@ THINGS = json.loads(os.environ["VESTIBULE_THINGS"])
 # These get things of their own, so that the other calls still find theirs.
 ENDS_SOMETHING = re.compile(r"^DELETE |/(cancel|close|refunds|own-refunds|publish)$")
 OF_A_DRAFT = re.compile(r"^(PATCH|DELETE) /api/v1/showtimes/\{showtime\}$|/publish$")
+# Another person sends these, so that the caller stays who they are.
+ENDS_THE_CALLER = re.compile(r"^DELETE /api/v1/account(/authenticator)?$")
 chance = random.Random(1)
 
 
 @schemathesis.hook
 def before_call(context, case, kwargs):
     call = f"{case.method.upper()} {case.path}"
-    ids = dict(THINGS["doomed" if ENDS_SOMETHING.search(call) else "kept"])
+    which = "doomed" if ENDS_SOMETHING.search(call) else "kept"
+    ids = {**THINGS[which], **THINGS["people"][which]}
+    spare = ids.pop("token")
+    if THINGS["token"]:
+        token = spare if ENDS_THE_CALLER.search(call) else THINGS["token"]
+        case.headers = {**(case.headers or {}), "Authorization": f"Bearer {token}"}
     if "/queue" in case.path:
         ids["showtime"] = ids["line"]
     elif OF_A_DRAFT.search(call):

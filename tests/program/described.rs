@@ -3,9 +3,11 @@
 
 use crate::support::{Process, ask, eventually, vestibule};
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use std::net::{SocketAddr, TcpListener};
 use std::process::Command;
 use std::sync::atomic::{AtomicU32, Ordering};
+use vestibule_proofs::code;
 
 /// Who asks.
 struct Caller {
@@ -19,7 +21,14 @@ struct Caller {
 const CALLERS: &[Caller] = &[
     Caller { name: "nobody", token: |_| None, buys: false },
     Caller { name: "guest", token: |demo| Some(demo.guest()), buys: true },
-    Caller { name: "organiser", token: |demo| Some(demo.ctl_token(&[])), buys: false },
+    Caller { name: "account", token: |demo| Some(text(&demo.account("buyer")["accessToken"])), buys: true },
+    Caller { name: "program", token: |demo| Some(text(&demo.api_key()["key"])), buys: false },
+    Caller { name: "door", token: |demo| Some(demo.member("door")), buys: false },
+    Caller { name: "staff", token: |demo| Some(demo.member("staff")), buys: false },
+    Caller { name: "finance", token: |demo| Some(demo.member("finance")), buys: false },
+    Caller { name: "organizer", token: |demo| Some(demo.member("organizer")), buys: false },
+    // Those who can invite come last: a house sends only so many invitations in an hour.
+    Caller { name: "admin", token: |demo| Some(demo.member("admin")), buys: false },
     Caller { name: "operator", token: |demo| Some(demo.ctl_token(&["--admin"])), buys: false },
 ];
 
@@ -32,8 +41,10 @@ fn long_no_answer_is_a_500_or_outside_the_description() {
     let is_full = std::env::var("VESTIBULE_SCHEMATHESIS").is_ok_and(|form| form == "full");
     let only = std::env::var("VESTIBULE_CALLER").unwrap_or_default();
     let demo = Demo::start();
+    let people = json!({"kept": demo.people("kept"), "doomed": demo.people("doomed")});
     let callers = CALLERS.iter().filter(|caller| caller.name.contains(&only));
-    let failed: Vec<_> = callers.filter(|caller| !demo.passes(caller, is_full)).map(|caller| caller.name).collect();
+    let failed: Vec<_> =
+        callers.filter(|caller| !demo.passes(caller, &people, is_full)).map(|caller| caller.name).collect();
     assert!(failed.is_empty(), "schemathesis has found something as {failed:?}");
 }
 
@@ -59,7 +70,7 @@ impl Demo {
         Self { _process: process, http, node: text(&line["nodes"][0]["grpc"]), webhook }
     }
 
-    fn passes(&self, caller: &Caller, is_full: bool) -> bool {
+    fn passes(&self, caller: &Caller, people: &Value, is_full: bool) -> bool {
         let token = (caller.token)(self);
         let buyer = token.clone().filter(|_| caller.buys).unwrap_or_else(|| self.guest());
         let (staff, webhook) =
@@ -71,7 +82,7 @@ impl Demo {
             self.call(&staff, "DELETE", &format!("/webhook-endpoints/{}", text(&old["endpointId"])), &Value::Null);
         }
         let [kept, doomed] = [(); 2].map(|()| self.things(&staff, &buyer, &webhook));
-        let things = json!({"kept": kept, "doomed": doomed, "webhook": webhook});
+        let things = json!({"kept": kept, "doomed": doomed, "people": people, "webhook": webhook, "token": token});
 
         let (folder, file) =
             (tempfile::tempdir().expect("a folder"), concat!(env!("CARGO_MANIFEST_DIR"), "/tests/program/described"));
@@ -92,7 +103,6 @@ impl Demo {
         } else {
             &["--phases", "examples,fuzzing", "--max-examples", "2", "--seed", "1"]
         });
-        command.args(token.iter().flat_map(|token| ["--header".to_owned(), format!("Authorization: Bearer {token}")]));
         let output = command.output().expect("it runs");
         println!("as {}:\n{}", caller.name, String::from_utf8_lossy(&[output.stdout, output.stderr].concat()));
         output.status.success()
@@ -138,6 +148,70 @@ impl Demo {
             "venue": venue, "event": event, "showtime": showtime, "line": line, "draft": draft, "ticket": ticket, "order": order,
             "hold": hold("Stalls-A-19"), "endpoint": endpoint, "channel": "press", "kind": "tickets", "language": "en", "sink": "mail",
         })
+    }
+
+    /// The same of teams, with the token of the member.
+    fn people(&self, name: &str) -> Value {
+        let (staff, member) = (self.ctl_token(&[]), self.invited(name, "door").0);
+        let invitation =
+            self.post(&staff, "/invitations", &json!({"email": format!("{name}@example.com"), "role": "door"}));
+        let house = self.post(&self.ctl_token(&["--admin"]), "/admin/organisations", &json!({"name": name}));
+        json!({
+            "member": member["user"]["userId"], "token": member["accessToken"], "invitation": invitation["invitationId"],
+            "key": self.api_key()["keyId"], "organisation": house["organisationId"],
+        })
+    }
+
+    /// The session of a new account with a confirmed address.
+    fn account(&self, name: &str) -> Value {
+        let body = json!({"email": format!("{name}@example.org"), "password": "plums ripen in october", "name": name});
+        let (session, token) = self.mailed("/account/confirm/", || self.post("", "/auth/register", &body));
+        self.post(&text(&session["accessToken"]), "/auth/confirm", &token);
+        session
+    }
+
+    /// The same of one who has accepted an invitation, and their membership.
+    fn invited(&self, name: &str, role: &str) -> (Value, Value) {
+        let (session, body) = (self.account(name), json!({"email": format!("{name}@example.org"), "role": role}));
+        let (_, token) = self.mailed("/invitations/", || self.post(&self.ctl_token(&[]), "/invitations", &body));
+        let membership = self.post(&text(&session["accessToken"]), "/account/memberships", &token);
+        (session, membership)
+    }
+
+    /// The token of a new member, for the house.
+    fn member(&self, role: &str) -> String {
+        let ((session, membership), secret) = (self.invited(role, role), b"12345678901234567890");
+        let step = jiff::Timestamp::now().as_second().unsigned_abs() / 30;
+        let app = json!({"secret": code::write_secret(secret), "code": code::at(secret, step)});
+        self.post(&text(&session["accessToken"]), "/account/authenticator", &app);
+        let body = json!({"refreshToken": session["refreshToken"], "organisationId": membership["organisationId"]});
+        text(&self.post("", "/auth/refresh", &body)["accessToken"])
+    }
+
+    /// A key with all scopes that a key can have.
+    fn api_key(&self) -> Value {
+        let scopes = ["door", "orders", "money", "reports", "sales", "post", "audit", "privacy", "buyers"];
+        let end = format!("{:.0}", jiff::Timestamp::now() + jiff::SignedDuration::from_hours(24));
+        self.post(&self.ctl_token(&[]), "/api-keys", &json!({"name": "Shop", "scopes": scopes, "expiresAt": end}))
+    }
+
+    /// The answer to a call, and as a body the token of the link below `path` that is mailed because of it.
+    fn mailed(&self, path: &str, call: impl FnOnce() -> Value) -> (Value, Value) {
+        let page = |at: &str| {
+            ask(self.http, &format!("GET /mailbox{at} HTTP/1.1\r\nHost: localhost"), "").replace("&#x2f;", "/")
+        };
+        let mails = || -> BTreeSet<String> {
+            let (page, is_end) = (page(""), |letter| matches!(letter, '"' | '/' | '#'));
+            page.split("\"/mailbox/").skip(1).flat_map(|rest| rest.split(is_end).next()).map(str::to_owned).collect()
+        };
+        let (before, answer) = (mails(), call());
+        let token = eventually("the mail has come", || {
+            mails().difference(&before).find_map(|id| {
+                let is_end = |letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter);
+                page(&format!("/{id}")).split(path).nth(1)?.split(is_end).next().map(str::to_owned)
+            })
+        });
+        (answer, json!({"token": token}))
     }
 
     fn guest(&self) -> String {

@@ -742,9 +742,8 @@ pub(crate) fn files(directory: &Path) -> Vec<PathBuf> {
 pub(crate) fn ask(address: SocketAddr, head: &str, body: &str) -> String {
     let mut stream = TcpStream::connect(address).expect("somebody listens");
     stream.set_read_timeout(Some(PATIENCE)).expect("a time limit");
-    let len = body.len();
-    write!(stream, "{head}\r\nHost: test\r\nConnection: close\r\nContent-Length: {len}\r\n\r\n{body}")
-        .expect("it is sent");
+    let (len, host) = (body.len(), if head.contains("\r\nHost: ") { "" } else { "\r\nHost: test" });
+    write!(stream, "{head}{host}\r\nConnection: close\r\nContent-Length: {len}\r\n\r\n{body}").expect("it is sent");
     let mut answer = String::new();
     stream.read_to_string(&mut answer).expect("an answer");
     answer

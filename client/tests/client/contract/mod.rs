@@ -18,10 +18,7 @@ use std::path::Path;
 const EXCEPTIONS: &[(&str, &[&str])] = &[
     ("Streams are for browsers; the client polls.", &["no call for watchLine", "no call for watchSeats"]),
     ("Metrics are text for Prometheus.", &["no call for getMetrics"]),
-    (
-        "OpenID Connect has libraries of its own.",
-        &["no call for authorize", "no call for authorizeByForm", "no call for exchangeCode", "no call for getIssuer"],
-    ),
+    ("OpenID Connect has libraries of its own.", &["no call for getIssuer"]),
     (
         "The compact forms say the same as the plain ones, for browsers.",
         &["getSeatMap is never asked for another JSON form", "getSeats is never asked for another JSON form"],
@@ -50,6 +47,9 @@ const EXCEPTIONS: &[(&str, &[&str])] = &[
         &["Payment::redirect_url is not described", "PaymentDetails fails if PaymentUnderWay.paymentId is null"],
     ),
 ];
+
+/// The groups of the document of which the client has no call.
+const LEFT_OUT: [&str; 6] = ["Signing in", "Accounts", "Teams", "Programs", "Fair places", "Organisations"];
 
 /// The OpenAPI document.
 fn described() -> Value {
@@ -107,7 +107,11 @@ async fn differences(document: &Value) -> BTreeSet<String> {
 }
 
 fn excepted() -> BTreeSet<String> {
-    EXCEPTIONS.iter().flat_map(|(_, differences)| *differences).map(ToString::to_string).collect()
+    let document = described();
+    let calls = document["paths"].as_object().unwrap().values().flat_map(|path| path.as_object().unwrap().values());
+    let left_out = calls.filter(|call| LEFT_OUT.iter().any(|group| call["tags"][0] == *group));
+    let left_out = left_out.map(|call| format!("no call for {}", call["operationId"].as_str().unwrap()));
+    EXCEPTIONS.iter().flat_map(|(_, differences)| *differences).map(ToString::to_string).chain(left_out).collect()
 }
 
 /// The names of all calls in the source of the client, so that none is missing from `every_call`.
