@@ -108,33 +108,33 @@ fn the_waitlist_leads_past_no_gate_and_no_limit() {
 #[test]
 fn an_order_keeps_its_address_while_money_has_to_move() {
     check(expect![[r#"
-        0s org raise 3
-        0s org sale passthrough
-        1s repeat 3 ann hold A{}
-        1s ann buy h1 Ann
-        1s ann pay o1 p1 ok 5000
-        2s ann order h2
-        2s ann cancel o2
-        2s ann order h3
-        3s org people erase ann@example.org house=2
-        3s org people erase Ann@example.org until=1s
-        3s org find Ann
-        3s org show o1
-        3s org people forget unpaid
-        3s org show forgotten
-        4s ann pay o3 p1 ok 5000
-        4s org people forget unpaid
-        4s org show forgotten
-        4s org refund o3
-        4s org people erase ann@example.org
-        4s org people forget all
-        4s org show forgotten
-        5s org repay o3 r9 ok 5000
-        5s org people forget all from=3
-        5s org show forgotten
-        5s org people forget all
-        5s org show forgotten
-        5s org find ann
+        0s org raise 3                               => done
+        0s org sale passthrough                      => created 1
+        1s repeat 3 ann hold A{}                     => h3 of ann: A3, 5000 until 301s
+        1s ann buy h1 Ann                            => o1 pendingPayment until 601s: A1, 5000
+        1s ann pay o1 p1 ok 5000                     => o1 completed: A1, 5000, captured 5000
+        2s ann order h2                              => o2 pendingPayment until 602s: A2, 5000
+        2s ann cancel o2                             => o2 canceled: A2, 5000
+        2s ann order h3                              => o3 pendingPayment until 602s: A3, 5000
+        3s org people erase ann@example.org house=2  => 0 mended
+        3s org people erase Ann@example.org until=1s => 1 mended
+        3s org find Ann                              => o3 of ann@example.org, o2 of ann@example.org, more before o2
+        3s org show o1                               => o1 completed: A1, 5000, captured 5000
+        3s org people forget unpaid                  => 3 mended
+        3s org show forgotten                        => None
+        4s ann pay o3 p1 ok 5000                     => o3 completed: A3, 5000, captured 5000
+        4s org people forget unpaid                  => 3 mended
+        4s org show forgotten                        => Some(Unpaid)
+        4s org refund o3                             => o3 refundDue: , 5000, captured 5000, due 5000
+        4s org people erase ann@example.org          => 0 mended, more to do
+        4s org people forget all                     => 3 mended
+        4s org show forgotten                        => Some(Unpaid)
+        5s org repay o3 r9 ok 5000                   => o3 refunded: , 5000, captured 5000, refunded 5000
+        5s org people forget all from=3              => 3 mended
+        5s org show forgotten                        => Some(Unpaid)
+        5s org people forget all                     => 3 mended
+        5s org show forgotten                        => All
+        5s org find ann                              => 
     "#]]);
 }
 
