@@ -1,7 +1,7 @@
 //! Figures that a mean does not tell: commands a second by processor time, the 99th percentile of finding the best four
 //! seats, and what 10,000,000 waiting buyers cost: memory a place, opening their draw, calling 100,000 of them at once.
-//! And the memory that a house takes: a seat of a venue and of a show, an order, and with `old-shows` a show that is over. Prints one line each; Linux only,
-//! for the resident set and the processor time.
+//! And the memory that a house takes: a seat of a venue and of a show, an order, with `old-shows` a show that is over, and with
+//! `accounts` an account. Prints one line each; Linux only, for the resident set and the processor time.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -421,7 +421,40 @@ fn old_shows() {
     }
 }
 
+/// The memory and the rows of an account that is confirmed, and has a password and one session.
+fn accounts() {
+    let mut shard = create(layout(1, 1), Sale::default());
+    let (before, mut made) = (resident(), 0);
+    let of = |number: u64| {
+        let random = fingerprint(&[&number.to_be_bytes()]);
+        let (user, email) = (UserId::of_account(GROUP, random), format!("{:012x}@example.org", random as u64 >> 16));
+        let link = AccountChange::PutLink(Purpose::Confirm, random, AddressKey::of_mail(&email));
+        let origin = Origin::Typed(email, PasswordHash { memory: 19_456, passes: 2, salt: [1; 16], hash: [2; 32] });
+        let wishes =
+            Wishes { name: "Annika Andersson".into(), language: LanguageCode::USUAL, reminders: true, messages: true };
+        let session =
+            NewSession { id: random as u64, secret: random, device: "Firefox on Windows".into(), former: None };
+        let [link, confirm] = [link, AccountChange::Confirm(random)].map(|change| PeopleCommand::Change(user, change));
+        [PeopleCommand::Register(Registration { user, wishes, origin, session }), link, confirm]
+    };
+    for count in [100_000, 1_000_000] {
+        while made < count {
+            let commands = (made..made + 1_000).flat_map(of).map(|command| ShardCommand::People(Box::new(command)));
+            // Small times would take fewer bytes than real ones.
+            ask(&mut shard, 20_000 * DAY + made, commands.collect());
+            shard.drain_dirty();
+            made += 1_000;
+        }
+        println!("memory: {:.0} bytes an account, with {count}", (resident() - before) as f64 / count as f64);
+    }
+    let bytes: usize = shard.rows().iter().map(|row| row.key.len() + row.value.len()).sum();
+    println!("rows: {:.0} bytes an account", bytes as f64 / made as f64);
+}
+
 fn main() {
+    if std::env::args().any(|arg| arg == "accounts") {
+        return accounts();
+    }
     if std::env::args().any(|arg| arg == "old-shows") {
         return old_shows();
     }
