@@ -1,7 +1,7 @@
 //! The status of a line, which all who wait ask for again and again. While it is at hand it is answered before the router:
 //! there is nothing to wait for, so the request needs no slot, no deadline and no span.
 
-use super::edge::Edge;
+use super::edge::{Edge, STATUS_ROUTE as ROUTE};
 use super::head::is_too_long;
 use super::protect::protect_status;
 use super::request_id::REQUEST_ID;
@@ -11,8 +11,6 @@ use http::{Method, Request};
 use hyper::body::Body;
 use std::net::SocketAddr;
 use tokio::time::Instant;
-
-pub(super) const ROUTE: &str = "/api/v1/showtimes/{showtime}/queue";
 
 impl Edge {
     /// The answer that the router would give. `None` if the request has to go there, also to be refused.

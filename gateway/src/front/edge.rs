@@ -1,6 +1,5 @@
 //! The outermost layer: every request and every response passes it.
 
-use super::at_once;
 use super::cors::{Cors, Sharing};
 use super::head::{head_too_large, is_too_long};
 use super::limits::{Limits, Subjects, limit, peer_of};
@@ -23,6 +22,9 @@ use tokio::time::Instant;
 use tracing::Instrument;
 use vestibule_api::Code;
 use vestibule_cluster::on_behalf_of;
+
+/// The route of the status of a line.
+pub(super) const STATUS_ROUTE: &str = "/api/v1/showtimes/{showtime}/queue";
 
 /// The route label of requests that match no route.
 static NO_ROUTE: LazyLock<Arc<str>> = LazyLock::new(|| Arc::from("none"));
@@ -105,7 +107,7 @@ pub(super) async fn pass(State(edge): State<Arc<Edge>>, request: Request, next: 
         }
     }
     response.headers_mut().insert(REQUEST_ID, request_id);
-    if *route == *at_once::ROUTE && response.status() == StatusCode::OK {
+    if *route == *STATUS_ROUTE && response.status() == StatusCode::OK {
         protect_status(response.headers_mut());
     } else {
         protect(desk, is_call, response.headers_mut());
