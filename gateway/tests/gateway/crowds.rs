@@ -68,7 +68,6 @@ async fn each_house_and_each_api_key_has_a_limit() {
 }
 
 #[tokio::test(start_paused = true)]
-#[ignore = "needs POST /auth/login"]
 async fn thirty_sign_ins_of_a_network_may_fail_in_an_hour() {
     let world = World::newest().limited(30_000, &[]);
     let wrong = json!({"email": "ann@example.org", "password": "not her password at all"});
