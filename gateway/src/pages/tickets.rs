@@ -4,7 +4,6 @@ use super::orders::keep_seconds;
 use super::scene::bill_of;
 use super::values::{money, show};
 use super::visit::{FrameSettings, Visit, patiently};
-use crate::desk::people::OwnOrder;
 use crate::desk::{left_of, quantity};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
@@ -40,7 +39,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         // The rest of the list does not depend on the group that keeps the account.
         let (found, has_all) = Box::pin(desk.orders_by_address(caller)).await.unwrap_or_default();
         is_complete &= has_all;
-        for OwnOrder { order, code } in found {
+        for (order, code) in found.into_iter().map(|found| (found.order, found.code)) {
             if let Some(code) = code.filter(|_| things.orders.iter().all(|own| own.order != order.order)) {
                 visit.details.ticket.paths.insert(order.order.to_string(), short_link(&code));
                 things.orders.push(order);

@@ -27,7 +27,6 @@ pub(crate) use api_keys::{KeyId, NewKey};
 pub(crate) use entry::Shown;
 pub(crate) use factors::{Assertion, Attestation, FactorName};
 pub(crate) use houses::HouseRow;
-pub(crate) use oauth::Authorization;
 pub(crate) use privacy::{erasure_line, erasures_in};
 pub(crate) use sessions::{Arrival, Entered};
 pub(crate) use team::Invited;
