@@ -19,7 +19,7 @@ const ERASURES: &str = "erasures-to-repeat";
 const INTERVAL: Duration = Duration::from_secs(60 * 60);
 const PAUSE: Duration = Duration::from_secs(5);
 
-#[derive(Debug, Args)]
+#[derive(Debug, Clone, Args)]
 pub(crate) struct SignInArgs {
     /// File that names the services at which people can sign in: OpenID Connect and GitHub. See docs/operations/people.md.
     #[arg(long, env = "VESTIBULE_SIGN_IN", value_name = "FILE")]
