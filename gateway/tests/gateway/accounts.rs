@@ -172,7 +172,9 @@ async fn whoever_registers_keeps_place_hold_order_and_limit() {
     let post = Post::open().await;
     let world = &post.world;
     let show = world
-        .showtime(json!({"method": "fifo", "maxSeatsPerBuyer": 3, "maxSeatsPerHold": 3, "holdSeconds": 600}))
+        .showtime(
+            json!({"opensAt": "2026-11-20T09:00:00Z", "maxSeatsPerBuyer": 3, "maxSeatsPerHold": 3, "holdSeconds": 600}),
+        )
         .await;
     let (guest, ticket, admission) = world.admitted(&show).await;
     let hold = async |token: &str, seat: &str| {
@@ -205,7 +207,7 @@ async fn whoever_registers_keeps_place_hold_order_and_limit() {
 #[tokio::test(start_paused = true)]
 async fn who_bought_as_a_guest_finds_the_order_once_the_address_is_confirmed() {
     let post = Post::open().await;
-    let (world, order) = (&post.world, post.sold("Stalls-A-1").await);
+    let (world, order) = (&post.world, post.sold("A-1").await);
     post.mails::<1>().await;
     let ann = world.register("", "ANN@example.org", PASSWORD).await;
     assert_eq!(world.ok(&ann.token, "GET /account/orders", Null).await["items"], json!([]));
@@ -229,7 +231,7 @@ async fn a_dead_home_of_an_account_stops_no_sale_in_another_group() {
     let post = Post::open().await;
     let (world, ann) = (&post.world, post.person(ANN).await);
     let home = ann.id.parse::<vestibule_engine::UserId>().unwrap().home().unwrap();
-    let shows = [world.showtime(json!({"method": "fifo"})).await, world.showtime(json!({"method": "fifo"})).await];
+    let shows = [world.open_sale("fifo").await, world.open_sale("fifo").await];
     let show = shows
         .iter()
         .find(|id| id.parse::<vestibule_engine::ShowtimeId>().unwrap().group() == GroupId(3 - home.0))

@@ -7,7 +7,7 @@ use serde_json::{Value, Value::Null, json};
 
 /// A sale with this entry, and the call that joins it.
 async fn sale(post: &Post, method: &str, entry: Value) -> (String, String) {
-    let (world, show) = (&post.world, post.world.showtime(json!({"method": method})).await);
+    let (world, show) = (&post.world, post.world.open_sale(method).await);
     world.ok(&world.organizer().await, &format!("PATCH /showtimes/{show}/entry"), entry).await;
     (format!("/showtimes/{show}"), format!("POST /showtimes/{show}/queue/entries"))
 }

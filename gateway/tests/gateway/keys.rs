@@ -55,9 +55,9 @@ async fn the_keys_of_gateways_make_no_operator() {
 async fn a_lost_key_spares_places_codes_and_tickets_and_nothing_else() {
     let post = Post::open().await;
     let (world, other) = (&post.world, post.world.another_gateway());
-    let (show, ann) = (world.showtime(json!({"method": "fifo"})).await, post.person("ann@example.org").await);
+    let (show, ann) = (world.open_sale("fifo").await, post.person("ann@example.org").await);
     let (staff, operator, order) =
-        (world.organizer().await, world.gateway.admin_token().await.unwrap(), post.sold("Stalls-A-1").await);
+        (world.organizer().await, world.gateway.admin_token().await.unwrap(), post.sold("A-1").await);
     let blocks = json!({"seats": ["Stalls-A-2"], "reason": "press", "channel": "press"});
     world.ok(&staff, &format!("POST /showtimes/{}/blocks", post.showtime), blocks).await;
     let code =
@@ -114,8 +114,7 @@ async fn keys_turn_when_they_are_old_and_a_cookie_follows() {
     let post = Post::open().await;
     let world = &post.world;
     world.gateway.rotate_keys(OldKeys::Overlap).await.unwrap();
-    let (path, mut browser) =
-        (format!("/showtimes/{}", world.showtime(json!({"method": "fifo"})).await), Browser::new(world));
+    let (path, mut browser) = (format!("/showtimes/{}", world.open_sale("fifo").await), Browser::new(world));
     browser.open(&path).await;
     browser.submit(&format!("{path}/join"), &[]).await;
     let before = browser.cookies["__Host-session"].clone();

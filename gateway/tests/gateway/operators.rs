@@ -28,7 +28,7 @@ async fn signed_in(world: &World) -> Browser<'_> {
 }
 
 async fn see(world: &World) -> Value {
-    let token = world.gateway.admin_token().await.unwrap();
+    let token = world.another_gateway().gateway.admin_token().await.unwrap();
     world.get("/admin/cluster").token(&token).send().await.expect(StatusCode::OK)
 }
 
@@ -41,9 +41,10 @@ async fn only_those_who_run_the_cluster_touch_it() {
         let command = ShardCommand::LeaseSink(LeaseSink { sink: sink.to_owned(), owner: 1, seconds: 0 });
         world.calls().tell_shard(GroupId(1), command).await.unwrap().outcome().unwrap();
     }
+    let house = world.gateway.organizer_token("Theatre Royal").await.unwrap().organisation.to_string();
     let mut seen = 0;
     for right in rights().into_iter().filter(|right| right.who == Who::Admin) {
-        let path = right.path.replace("{id}", "2").replace("{sink}", "sms");
+        let path = right.path.replace("{id}", "2").replace("{sink}", "sms").replace("{organisation}", &house);
         let name = format!("{} {}", right.method, right.path);
         let ask = async |token: Option<&str>| {
             let call = world.plain(right.method, &path);
@@ -61,6 +62,13 @@ async fn only_those_who_run_the_cluster_touch_it() {
                 ("POST", "/api/v1/admin/sinks/{sink}/dead-letters") => call.json(json!({"action": "retry"})),
                 ("POST", "/api/v1/admin/nodes") => call.json(json!({"id": 4, "address": "10.0.0.4:7101"})),
                 ("POST", "/api/v1/admin/groups/{id}/transfer") => call.json(json!({"to": 3})),
+                ("POST" | "PATCH", path) if path.contains("/admin/organisations") && !path.ends_with("invitations") => {
+                    call.json(json!({"name": format!("New {}", right.method)}))
+                }
+                ("POST", path) if path.ends_with("/invitations") => {
+                    call.json(json!({"email": "ann@example.org", "role": "admin"}))
+                }
+                ("POST", "/api/v1/admin/sign-outs") => call.json(json!({"email": "ann@example.org"})),
                 _ => call,
             };
             call.send().await
@@ -71,10 +79,12 @@ async fn only_those_who_run_the_cluster_touch_it() {
             assert_eq!((refused.status, refused.code().as_str()), (StatusCode::FORBIDDEN, "wrong_role"), "{name}");
         }
         let answer = ask(Some(&admin)).await;
-        assert!(answer.status.is_success() || answer.status == StatusCode::SEE_OTHER, "{name}: {}", answer.status);
+        // Nobody has an account here, and no mail is sent.
+        let is_let_in = answer.status.as_u16() < 400 || ["no_such_user", "not_relayed"].contains(&&*answer.code());
+        assert!(is_let_in, "{name}: {}", answer.line());
         seen += 1;
     }
-    assert_eq!(seen, 14);
+    assert_eq!(seen, 19);
     // The same in the browser: organisers are refused, and told which link is needed.
     let link = world.gateway.sign_in_link("Opera", Duration::from_secs(60)).await.unwrap();
     let path = link.strip_prefix(ORIGIN).unwrap().to_owned();
@@ -197,7 +207,8 @@ async fn a_gateway_that_may_only_look_names_the_command() {
     let mut admin = signed_in(&world).await;
     assert!(admin.page.says("vestibule ctl drain 3") && !admin.page.says("name=\"drain\""), "{}", admin.page.html);
     assert_eq!(see(&world).await["mayChange"], false);
-    let token = world.gateway.admin_token().await.unwrap();
+    assert_eq!(world.gateway.admin_token().await.unwrap_err().code, "only_operators");
+    let token = world.another_gateway().gateway.admin_token().await.unwrap();
     let refused = world.post("/admin/nodes/4/drain").token(&token).send().await;
     assert_eq!((refused.status, refused.code().as_str()), (StatusCode::FORBIDDEN, "only_operators"));
     assert_eq!(refused.json()["command"], "vestibule ctl drain 4");

@@ -54,11 +54,17 @@ async fn send(browser: &mut Browser<'_>, typed: &[(&str, &str)]) {
     browser.send("POST", &browser.path.clone(), body).await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn buyers_and_staff_sign_in_at_a_real_issuer() {
+    let post = Post::open().await;
+    let (bob, staff) = (post.person("bob@example.org").await, post.world.organizer().await);
+    post.world.ok(&staff, "POST /invitations", json!({"email": "bob@example.org", "role": "staff"})).await;
+    let invitation = json!({"token": post.link("bob@example.org", "/invitations").await});
+    post.world.ok(&bob.token, "POST /account/memberships", invitation).await;
+    // The issuer takes real time.
+    tokio::time::resume();
     let back = ["club", "house"].map(|name| format!("{SITE}/account/with/{name}/back"));
     let Some(issuer) = Issuer::start(&back).await else { return };
-    let post = Post::open().await;
     let (client, house) = (issuer.settings(), post.house().await);
     let settings =
         format!("[providers.club]\n{client}[providers.house]\n{client}organisation = '{house}'\ntwo_factors = true");
@@ -84,11 +90,10 @@ async fn buyers_and_staff_sign_in_at_a_real_issuer() {
     assert!(unverified["userId"].is_string() && unverified["email"].is_null(), "{unverified}");
 
     // A sale for its subjects.
-    let show = world.showtime(json!({"method": "fifo"})).await;
+    let show = world.open_sale("fifo").await;
     let gate = json!({"admits": "provider", "provider": "club"});
     world.ok(&world.organizer().await, &format!("PATCH /showtimes/{show}/entry"), gate).await;
-    let (bob, join) = (post.person("bob@example.org").await, format!("/showtimes/{show}/queue/entries"));
-    assert_eq!(world.result(&bob.token, &format!("POST {join}")).await, "not_eligible");
+    assert_eq!(world.result(&bob.token, &format!("POST /showtimes/{show}/queue/entries")).await, "not_eligible");
     let page = format!("/showtimes/{show}");
     there.open(&page).await;
     there.submit(&format!("{page}/join"), &[]).await;
@@ -98,9 +103,6 @@ async fn buyers_and_staff_sign_in_at_a_real_issuer() {
     for subject in ["ann", "bob"] {
         has(&back_from(&world, &issuer, "house", subject).await.page.html, &["You are not in a team"]);
     }
-    world.ok(&world.organizer().await, "POST /invitations", json!({"email": "bob@example.org", "role": "staff"})).await;
-    let invitation = json!({"token": post.link("bob@example.org", "/invitations").await});
-    world.ok(&bob.token, "POST /account/memberships", invitation).await;
     let mut browser = by_password(&world, "bob@example.org").await;
     browser.open("/account").await;
     send(&mut browser, &[("do", "link"), ("id", "house")]).await;

@@ -258,8 +258,7 @@ async fn a_key_is_shown_once_vouches_for_a_buyer_and_asks_who_somebody_is() {
     let (secret, id) = (house.page.link("vst_"), house.page.link("key_"));
     assert!(!house.open("/organiser/keys").await.says(&secret));
 
-    let vouch =
-        post.world.post("/api/v1/buyers").token(&secret).json(json!({"subject": "7", "showtimeId": post.showtime}));
+    let vouch = post.world.post("/buyers").token(&secret).json(json!({"subject": "7", "showtimeId": post.showtime}));
     let url = text(&vouch.send().await.expect(StatusCode::CREATED)["url"]);
     let mut buyer = Browser::new(&post.world);
     buyer.open(url.strip_prefix(ORIGIN).unwrap()).await;

@@ -16,7 +16,7 @@ async fn order_of(post: &Post, order: &Order) -> Value {
 async fn an_erasure_leaves_the_books_and_is_repeated_after_a_restore() {
     let post = Post::open().await;
     let (world, staff) = (&post.world, post.world.organizer().await);
-    let (ann, paid, unpaid) = (post.person(ANN).await, post.sold("Stalls-A-1").await, post.order("Stalls-A-2").await);
+    let (ann, paid, unpaid) = (post.person(ANN).await, post.sold("A-1").await, post.order("A-2").await);
     world.ok(&staff, &format!("PATCH /orders/{}", paid.id), json!({"name": "Ann Example"})).await;
     let (mut wanted, backup) = (order_of(&post, &paid).await, world.cluster.back_up());
     let opera = world.gateway.organizer_token("Opera").await.unwrap().token;
@@ -43,7 +43,7 @@ async fn an_erasure_leaves_the_books_and_is_repeated_after_a_restore() {
         (200, ANN.to_owned())
     );
     world.pass(3 * SECOND).await;
-    let later = post.sold("Stalls-A-3").await;
+    let later = post.sold("A-3").await;
     assert_eq!(world.gateway.repeat_erasures(&list).await.unwrap(), 3);
     assert_eq!((world.log_in(ANN, PASSWORD).await.status.as_u16(), order_of(&post, &paid).await), (401, wanted));
     assert_eq!(order_of(&post, &later).await["email"], ANN, "she has come back since");
@@ -52,7 +52,7 @@ async fn an_erasure_leaves_the_books_and_is_repeated_after_a_restore() {
 #[tokio::test(start_paused = true)]
 async fn names_leave_past_orders_and_sooner_where_nobody_paid() {
     let post = Post::without_relay().await;
-    let (world, paid, unpaid) = (&post.world, post.sold("Stalls-A-1").await, post.order("Stalls-A-2").await);
+    let (world, paid, unpaid) = (&post.world, post.sold("A-1").await, post.order("A-2").await);
     let erased = async |days| {
         world.pass(days * DAY).await;
         world.gateway.forget_due().await.unwrap();

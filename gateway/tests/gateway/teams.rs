@@ -56,7 +56,7 @@ async fn a_removed_member_is_out_on_both_gateways_within_five_seconds() {
     let (one, other) = (&post.world, post.world.another_gateway());
     let (admin, staff) =
         (post.member("ann@theatre.example", "admin").await, post.member("bob@theatre.example", "staff").await);
-    let order = post.sold("Stalls-A-1").await;
+    let order = post.sold("A-1").await;
     let [list, read, resend] =
         ["GET /orders".to_owned(), format!("GET /orders/{}", order.id), format!("POST /orders/{}/resend", order.id)];
     assert_eq!([one.result(&staff.token, &list).await, other.result(&staff.token, &read).await], ["200", "200"]);
@@ -134,7 +134,7 @@ async fn the_log_says_who_did_what_and_only_what_was_done() {
     let post = Post::open().await;
     let (world, show) = (&post.world, &post.showtime);
     let ann = post.member("ann@theatre.example", "admin").await;
-    let (order, (_, key)) = (post.sold("Stalls-A-1").await, post.api_key(json!({"scopes": ["sales"]})).await);
+    let (order, (_, key)) = (post.sold("A-1").await, post.api_key(json!({"scopes": ["sales"]})).await);
     let refund = async || {
         world
             .post(&format!("/orders/{}/refunds", order.id))

@@ -110,9 +110,9 @@ async fn tokens_that_must_be_refused() {
         let signature = rsa_sign(&rsa(), message.as_bytes(), true);
         add(&format!("alg {alg} over RS512"), signed(&message, &signature));
     }
-    // An access token signed with the key for tickets, under either name. Under its own, only a guest's counts.
+    // An access token signed with the key for tickets, under either name. Under its own, only a buyer's counts.
     for (kid, alg, role) in [
-        ("ed-test", "EdDSA", "customer"),
+        ("ed-test", "EdDSA", "organizer"),
         ("ed-test", "EdDSA", "admin"),
         ("rs-test", "EdDSA", "guest"),
         ("ed-test", "RS256", "guest"),

@@ -65,6 +65,11 @@ impl World {
         if answer.status.is_success() { answer.status.as_str().to_owned() } else { answer.code() }
     }
 
+    /// A showtime whose sale has opened.
+    pub async fn open_sale(&self, method: &str) -> String {
+        self.showtime(json!({"method": method, "opensAt": "2026-11-20T09:00:00Z"})).await
+    }
+
     pub async fn log_in(&self, email: &str, password: &str) -> Answer {
         self.api("", "POST /auth/login", json!({"email": email, "password": password})).await
     }
