@@ -19,6 +19,8 @@ pub enum Moment {
     CodeUsed,
     /// Somebody asked for a second place under another id.
     SecondPlace,
+    /// Somebody was refused seats because of those that they had under another id.
+    SharedLimit,
 }
 
 impl fmt::Display for Moment {
@@ -31,6 +33,7 @@ impl fmt::Display for Moment {
             Self::TokenReused => "token-reused",
             Self::CodeUsed => "code-used",
             Self::SecondPlace => "second-place",
+            Self::SharedLimit => "shared-limit",
         })
     }
 }

@@ -94,6 +94,13 @@ impl Families {
         {
             self.limits.insert(ask.showtime, ask.sale.seats_per_buyer_max);
         }
+        if let (Ask::Shard(command), Err(Refusal::BuyerLimit { taken, .. })) = (&told.ask, &told.reply.result)
+            && let ShardCommand::HoldSeats(ask) = &**command
+            && let Some(sale) = self.sales.get(&ask.showtime)
+            && sale.holds.values().filter(|held| held.0 == ask.user).map(|held| held.1).sum::<usize>() < *taken as usize
+        {
+            self.moments.push(Moment::SharedLimit);
+        }
         self.moments.extend(match told.reply.result {
             Err(Refusal::Denied(Denial::Used)) => Some(Moment::CodeUsed),
             Err(Refusal::Denied(Denial::HasPlace)) => Some(Moment::SecondPlace),

@@ -123,6 +123,7 @@ pub(crate) const DEMANDS: &[(Demand, &str)] = &[
     (Demand::Came(Moment::TokenReused), "an old refresh token ended its session"),
     (Demand::Came(Moment::CodeUsed), "a used code was refused"),
     (Demand::Came(Moment::SecondPlace), "a second place was refused"),
+    (Demand::Came(Moment::SharedLimit), "seats under another id counted for the limit"),
 ];
 
 /// Every pattern with its meaning.

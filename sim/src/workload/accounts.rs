@@ -15,7 +15,7 @@ use vestibule_engine::{
 };
 
 /// The invitation codes are the numbers below this. People pick them blindly, so some pick one that was used.
-const CODES: u64 = 120;
+const CODES: u64 = 200;
 const PASSWORD: PasswordHash = PasswordHash { memory: 19_456, passes: 2, salt: [1; 16], hash: [2; 32] };
 /// The steps of one person. They are too few for more sessions than an account keeps.
 const STEPS: usize = 16;
@@ -83,9 +83,10 @@ impl Caller {
         let Outcome::Stored { version: groups } = staff(StaffCommand::FixAccountGroups).await? else { return None };
         let (organisation, seat_map) = (house.organisation, house.seat_map.clone());
         let (prices, draw_secret) = (super::house::prices(&seat_map), [dice.number() as u8; 32]);
-        let (claim_ttl, session_ttl) = (Millis(2_000), Millis(3_000));
-        let admission = Admission { rate_per_minute: 600, active_max: 4, claim_ttl, session_ttl };
-        let sale = Sale { method: Method::Fifo, admission, hold_ttl: Millis(6_000), ..Sale::default() };
+        // Who holds something stays inside. The room is about enough, so some are called at once and some wait.
+        let (claim_ttl, session_ttl) = (Millis(1_000), Millis(1_000));
+        let admission = Admission { rate_per_minute: 1_200, active_max: 14, claim_ttl, session_ttl };
+        let sale = Sale { method: Method::Fifo, admission, hold_ttl: Millis(4_000), ..Sale::default() };
         let sale = Sale { seats_per_hold_max: 2, seats_per_buyer_max: 2, ..sale };
         let showtime = loop {
             // Later than all other shows. The evening is taken if an earlier try was done after all.
@@ -207,7 +208,9 @@ impl Person<'_> {
         self.sessions.push((session.id, session.secret));
         let (former, showtimes) = (session.former?, vec![self.showtime]);
         self.caller.shard(self.showtime.group(), people(PeopleCommand::Adopt { former, heir, showtimes })).await?.ok();
-        self.caller.change(heir, AccountChange::Adopted(former)).await.map(drop)
+        self.caller.change(heir, AccountChange::Adopted(former)).await?.ok();
+        // If they are inside under two ids, only the limit stops them.
+        self.shop(former, ShardCommand::JoinQueue(JoinQueue { showtime: self.showtime, user: former })).await
     }
 
     /// Joins the line with this command, and holds a seat or two if it is their turn.
@@ -216,7 +219,15 @@ impl Person<'_> {
         let Ok(Outcome::Queued { ticket, .. }) = caller.shard(showtime.group(), join).await? else { return Some(()) };
         let ticket = ticket.number;
         let claim = ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket });
-        if caller.shard(showtime.group(), claim).await?.is_ok() {
+        let mut claimed = caller.shard(showtime.group(), claim.clone()).await?;
+        // Some go on while they wait, and so come to have two places.
+        for _ in 0..*self.dice.pick(&[0, 8, 8]) {
+            if matches!(claimed, Err(Refusal::NotCalledYet { .. })) {
+                sleep(Duration::from_millis(200)).await;
+                claimed = caller.shard(showtime.group(), claim.clone()).await?;
+            }
+        }
+        if claimed.is_ok() {
             let seats = (0..self.dice.within(1..=2)).map(|_| SeatId(self.dice.index(self.seats) as u32)).collect();
             let hold =
                 HoldSeats { showtime, user, ticket: Some(ticket), channel: None, choice: SeatChoice::Named(seats) };
