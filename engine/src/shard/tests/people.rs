@@ -134,7 +134,7 @@ fn an_order_keeps_its_address_while_money_has_to_move() {
         5s org show forgotten                        => Some(Unpaid)
         5s org people forget all                     => 3 mended
         5s org show forgotten                        => All
-        5s org find ann                              => 
+        5s org find erased                           => o3 of erased@invalid, o2 of erased@invalid, more before o2
     "#]]);
 }
 
