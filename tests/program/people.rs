@@ -2,6 +2,7 @@
 
 use crate::support::{Cluster, ask, eventually, refusal};
 use serde_json::{Value, json};
+use std::net::TcpStream;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::tls::{Tls, TlsConnector};
@@ -30,6 +31,7 @@ async fn a_gateway_neither_turns_keys_nor_becomes_an_operator() {
             ask(cluster.http_address(), &head, "")[9..12].to_owned()
         })
     };
+    eventually("the gateway listens", || TcpStream::connect(cluster.http_address()).ok());
     eventually("both tokens count", || (statuses() == ["200"; 2]).then_some(()));
 
     let (nodes, security) = (cluster.node_list(), cluster.security("gateway"));
@@ -92,7 +94,10 @@ fn a_restored_cluster_repeats_what_was_erased_since() {
     std::fs::write(&list, words).expect("it can be written");
     drop(old);
 
-    let names_her = |cluster: &Cluster| cluster.call(&staff, "GET", &order, &Value::Null).to_string().contains("ann@");
+    let names_her = |cluster: &Cluster| {
+        eventually("its gateway listens", || TcpStream::connect(cluster.http_address()).ok());
+        cluster.call(&staff, "GET", &order, &Value::Null).to_string().contains("ann@")
+    };
     let told = Cluster::restore_with(backup.as_ref(), "second", 1, &["--erasures", &list]);
     eventually("she is erased again", || (!names_her(&told)).then_some(()));
     drop(told);

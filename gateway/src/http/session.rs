@@ -8,6 +8,7 @@
 //! | `login`            | a sign-in that is under way at another service |
 //! | `place-showtime_…` | a place token: what somebody has in that showtime, opened on another device of theirs |
 //! | `code-showtime_…`  | a code that opens a channel of that showtime |
+//! | `admitted`         | an admission token, by which the edge serves this browser first |
 //! | `queues`           | the showtimes for which this browser waits, so that every page can say where it stands |
 //! | `typed`            | what was typed at the checkout, until the order is placed |
 //!

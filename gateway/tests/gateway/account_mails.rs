@@ -71,7 +71,7 @@ async fn house(post: &Post) -> OrganisationId {
 async fn invite(post: &Post, id: u64, email: &str, language: &str) {
     let (organisation, language) = (house(post).await, LanguageCode::new(language).unwrap());
     let invite = TeamChange::Invite(id, email.to_owned(), Rank::Door, language);
-    staff(post, StaffCommand::Team(organisation, Actor::Person(UserId(1), "Buy pills".to_owned()), invite)).await;
+    staff(post, StaffCommand::Team(organisation, Actor::Operator, invite)).await;
     let errand = ShardCommand::AskErrand(AskErrand { organisation, errand: Errand::Invitation(id) });
     post.world.calls().shard(GroupId(1), RequestId(post.world.ids.draw()), errand).await.unwrap().outcome().unwrap();
 }

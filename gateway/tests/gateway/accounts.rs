@@ -240,3 +240,15 @@ async fn a_dead_home_of_an_account_stops_no_sale_in_another_group() {
     world.pass(3 * SECOND).await;
     assert_eq!(world.result(&ann.token, &format!("POST /showtimes/{show}/queue/entries")).await, "201");
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_sign_in_that_is_repeated_late_revives_no_session() {
+    let post = Post::open().await;
+    let (world, body) = (&post.world, json!({"email": "ann@example.org", "password": PASSWORD}));
+    post.person("ann@example.org").await;
+    let log_in = async || world.post("/auth/login").key("once").json(body.clone()).send().await;
+    let [first, again] = [log_in().await, log_in().await].map(|answer| Person::of(&answer.json()));
+    assert_eq!(first.refresh, again.refresh);
+    world.ok("", "POST /auth/logout", json!({"refreshToken": first.refresh})).await;
+    assert_eq!([log_in().await.code(), world.result(&first.token, "GET /account").await], ["session_over"; 2]);
+}

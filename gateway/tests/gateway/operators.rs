@@ -84,7 +84,7 @@ async fn only_those_who_run_the_cluster_touch_it() {
         assert!(is_let_in, "{name}: {}", answer.line());
         seen += 1;
     }
-    assert_eq!(seen, 19);
+    assert_eq!(seen, 21);
     // The same in the browser: organisers are refused, and told which link is needed.
     let link = world.gateway.sign_in_link("Opera", Duration::from_secs(60)).await.unwrap();
     let path = link.strip_prefix(ORIGIN).unwrap().to_owned();

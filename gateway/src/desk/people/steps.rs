@@ -9,7 +9,7 @@ use futures::{StreamExt, stream};
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     Account, AccountChange, AddressKey, AddressStep, Denial, GroupId, Outcome, PeopleAnswer, PeopleCommand,
-    PeopleQuery, Refusal, RequestId, StaffCommand, Timestamp, UserId, fingerprint,
+    PeopleQuery, Refusal, RequestId, StaffCommand, Timestamp, UserId, codec, fingerprint,
 };
 
 /// How many groups are asked at once.
@@ -47,18 +47,19 @@ pub(super) fn is_refusal(fault: &Fault, wanted: impl Into<Refusal>) -> bool {
 }
 
 impl Desk {
-    /// Sends a command under a fresh request id. These commands can be repeated as they are.
+    /// Sends a command. These commands can be repeated as they are, so most get a fresh request id.
     pub(super) async fn send_people(&self, group: GroupId, command: PeopleCommand) -> Result<Outcome, Fault> {
-        self.cluster.people(group, RequestId(self.ids.draw()), command).await.map_err(|error| {
-            match Fault::from(error) {
-                Fault::Refused { refusal: Refusal::Denied(Denial::TooOften(at)), .. } => {
-                    Fault::TooOften((at - self.clock.now()).0.div_ceil(1_000).clamp(1, 3_600) as u32)
-                }
-                Fault::Refused { refusal: Refusal::QueueFull, .. } => {
-                    Fault::Unavailable("the nodes have too little memory for more people".into())
-                }
-                fault => fault,
+        // Under another id, a sign-in that is repeated late would begin a session again that has ended.
+        let is_sign_in = matches!(command, PeopleCommand::Change(_, AccountChange::SignIn(..)));
+        let request = if is_sign_in { fingerprint(&[&codec::encode(&command)]) } else { self.ids.draw() };
+        self.cluster.people(group, RequestId(request), command).await.map_err(|error| match Fault::from(error) {
+            Fault::Refused { refusal: Refusal::Denied(Denial::TooOften(at)), .. } => {
+                Fault::TooOften((at - self.clock.now()).0.div_ceil(1_000).clamp(1, 3_600) as u32)
             }
+            Fault::Refused { refusal: Refusal::QueueFull, .. } => {
+                Fault::Unavailable("the nodes have too little memory for more people".into())
+            }
+            fault => fault,
         })
     }
 
