@@ -50,7 +50,7 @@ impl Weakness {
 pub fn check(password: &str, names: &[&str]) -> Result<(), Weakness> {
     match password.chars().take(LEN_MAX + 1).count() {
         ..LEN_MIN => return Err(Weakness::Short),
-        ..=LEN_MAX => {}
+        LEN_MIN..=LEN_MAX => {}
         _ => return Err(Weakness::Long),
     }
     let plain = password.nfkc().collect::<String>().to_lowercase();

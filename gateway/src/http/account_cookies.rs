@@ -90,3 +90,9 @@ pub(crate) fn signed_out(desk: &Desk) -> Result<Vec<HeaderValue>, Problem> {
 pub(crate) fn login(desk: &Desk, kept: &str) -> Result<HeaderValue, Problem> {
     set_cookie("login", kept, if kept.is_empty() { 0 } else { PENDING_SECS }, &desk.site())
 }
+
+/// Keeps the sale for which somebody has registered, for as long as the link that confirms their address works.
+pub(crate) fn wanted(desk: &Desk, sale: Option<vestibule_engine::ShowtimeId>) -> Result<HeaderValue, Problem> {
+    let (value, lives_secs) = sale.map_or((String::new(), 0), |sale| (sale.to_string(), 24 * 60 * 60));
+    set_cookie("wanted", &value, lives_secs, &desk.site())
+}

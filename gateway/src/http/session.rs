@@ -6,6 +6,7 @@
 //! | `organiser`        | an access token of an organiser; only what is for organisers reads it |
 //! | `pending`          | one of a session that still waits for its second factor |
 //! | `login`            | a sign-in that is under way at another service |
+//! | `wanted`           | the showtime for which somebody has registered, until their address is confirmed |
 //! | `place-showtime_…` | a place token: what somebody has in that showtime, opened on another device of theirs |
 //! | `code-showtime_…`  | a code that opens a channel of that showtime |
 //! | `admitted`         | an admission token, by which the edge serves this browser first |

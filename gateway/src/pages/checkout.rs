@@ -10,6 +10,8 @@ use crate::ground::idempotency::digest;
 use crate::ground::typed;
 use crate::http::problem::Problem;
 use crate::mirror::{OnTheBill, Showtime};
+use std::time::Duration;
+use tokio::time::timeout;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
 use vestibule_engine::{BUYER_LEN_MAX, HoldView};
@@ -17,6 +19,8 @@ use vestibule_web::views::{Checkout, FieldProblem, Notice, Pay, TestCard, Typed,
 
 /// The longest e-mail address (RFC 5321).
 const EMAIL_LEN_MAX: usize = 254;
+/// The group of an account may be dead while that of the show sells.
+const ACCOUNT_PATIENCE: Duration = Duration::from_millis(500);
 
 /// The page on which a hold is paid.
 pub(super) async fn checkout(
@@ -28,7 +32,7 @@ pub(super) async fn checkout(
     // Only the button that orders has the fields checked.
     let mut pay = match refused.filter(|(form, _)| !form.has("go")) {
         Some(refused) => pay_form(Some(refused), None),
-        None => blank_form(visit),
+        None => own_form(visit).await,
     };
     offer_ways(visit, &mut pay, &scene.showtime, scene.bill.as_deref()).await;
     visit.details.seen = mark(hold);
@@ -38,6 +42,17 @@ pub(super) async fn checkout(
         visit.details.pay.may_insist = typed::address(&pay.email.value).is_ok() && visit.details.pay.meant.is_some();
     }
     Checkout { show: scene.show.clone(), hold: hold_view(scene, hold), pay, seats_href: path_of(scene.showtime.id()) }
+}
+
+/// The same as [`blank_form`], or else with the name and the address of the visitor's account.
+async fn own_form(visit: &Visit) -> Pay {
+    let mut pay = blank_form(visit);
+    if let Some(caller) = visit.caller.filter(|caller| caller.session().is_ok() && visit.typed.is_none())
+        && let Ok(Ok((.., account))) = timeout(ACCOUNT_PATIENCE, Box::pin(visit.desk.own_account(caller))).await
+    {
+        (pay.name.value, pay.email.value) = (account.wishes.name, account.email.unwrap_or_default());
+    }
+    pay
 }
 
 /// The fields of a payment form with what was typed earlier, unchecked.

@@ -58,8 +58,10 @@ pub(super) async fn again(
     query: &Query,
     refused: Refused<'_>,
 ) -> Result<Response, Problem> {
-    if refused.problem.code() == Code::NotEligible {
-        return visit.go_on(&entry_path_of(id), None, None);
+    match refused.problem.code() {
+        Code::NotEligible => return visit.go_on(&entry_path_of(id), None, None),
+        Code::AlreadyUsed => return visit.go_on(&format!("{}?used=1", entry_path_of(id)), None, None),
+        _ => {}
     }
     visit.path = path_of(id);
     draw(id, visit, query, Some(refused), None).await

@@ -77,6 +77,8 @@ pub(super) struct Visit {
     /// Codes that open a channel.
     codes: BTreeMap<ShowtimeId, String>,
     cookies: Vec<HeaderValue>,
+    /// Whether the browser is told to remove what it has stored, such as its copies of tickets.
+    pub(super) clears_storage: bool,
 }
 
 /// The message that the next page shows after a form has succeeded.
@@ -180,6 +182,7 @@ impl FromRequestParts<Arc<Desk>> for Visit {
             unsure,
             codes: session::kept_codes(&parts.headers, &site),
             cookies,
+            clears_storage: false,
         })
     }
 }
@@ -298,7 +301,7 @@ impl Visit {
             let retry_after = settings.renew_after.unwrap_or_else(|| RETRY_SECS + self.desk.returns.next_secs());
             response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from(retry_after));
         }
-        Ok(with_cookies(response, self.cookies))
+        Ok(with_cookies(response, self.cookies, self.clears_storage))
     }
 
     /// Renders only the banner that says where the visitor stands.
@@ -306,7 +309,7 @@ impl Visit {
         self.find_turns().await?;
         let frame = Frame::new(self.language, self.path, hex(&self.desk.ids.draw().to_be_bytes()));
         let banner = vestibule_web::render_turns(&frame, &self.details).map_err(Problem::internal)?;
-        Ok(with_cookies(html(StatusCode::OK, banner, self.desk.site().is_https()), self.cookies))
+        Ok(with_cookies(html(StatusCode::OK, banner, self.desk.site().is_https()), self.cookies, self.clears_storage))
     }
 
     /// Fills the banner, and forgets the queues in which nothing more will happen.
@@ -338,7 +341,7 @@ impl Visit {
         }
         let location = HeaderValue::from_str(path).map_err(Problem::internal)?;
         let headers = [(header::LOCATION, location), (header::CACHE_CONTROL, HeaderValue::from_static("no-store"))];
-        Ok(with_cookies((StatusCode::SEE_OTHER, headers).into_response(), self.cookies))
+        Ok(with_cookies((StatusCode::SEE_OTHER, headers).into_response(), self.cookies, self.clears_storage))
     }
 }
 
@@ -365,7 +368,10 @@ fn came_from(headers: &HeaderMap) -> Option<ShowtimeId> {
     referer.path().strip_prefix("/showtimes/")?.split('/').next()?.parse().ok()
 }
 
-fn with_cookies(mut response: Response, cookies: Vec<HeaderValue>) -> Response {
+fn with_cookies(mut response: Response, cookies: Vec<HeaderValue>, clears_storage: bool) -> Response {
+    if clears_storage {
+        response.headers_mut().insert("clear-site-data", HeaderValue::from_static("\"storage\""));
+    }
     for cookie in cookies {
         response.headers_mut().append(header::SET_COOKIE, cookie);
     }

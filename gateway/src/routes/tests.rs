@@ -10,7 +10,7 @@ use vestibule_engine::Sale;
 #[test]
 fn every_route_is_described_once_and_nothing_else() {
     let routes: BTreeSet<_> =
-        CALLS.iter().chain(FIXED).map(|right| format!("{} {}", right.method, right.path)).collect();
+        CALLS.iter().chain(FIXED).map(|(right, _)| format!("{} {}", right.method, right.path)).collect();
     let mut entries = BTreeSet::new();
     for (method, path) in vestibule_api::openapi::routes() {
         let entry = format!("{method} {path}");

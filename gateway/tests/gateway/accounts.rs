@@ -201,7 +201,7 @@ async fn whoever_registers_keeps_place_hold_order_and_limit() {
     // A second guest of the same person has a place of its own only until it signs in, and no second limit.
     let (again, _, admission) = world.admitted(&show).await;
     world.ok(&again, "POST /auth/login", json!({"email": ANN, "password": PASSWORD})).await;
-    assert_eq!(hold(&admission, "Stalls-A-4").await.expect_problem(422, "buyer_limit")["taken"], 3);
+    assert_eq!(hold(&admission, "Circle-A-1").await.expect_problem(422, "buyer_limit")["taken"], 3);
 }
 
 #[tokio::test(start_paused = true)]

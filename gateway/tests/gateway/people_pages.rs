@@ -258,7 +258,8 @@ async fn a_key_is_shown_once_vouches_for_a_buyer_and_asks_who_somebody_is() {
     let (secret, id) = (house.page.link("vst_"), house.page.link("key_"));
     assert!(!house.open("/organiser/keys").await.says(&secret));
 
-    let vouch = post.world.post("/buyers").token(&secret).json(json!({"subject": "7", "showtimeId": post.showtime}));
+    let vouch =
+        post.world.post("/api/v1/buyers").token(&secret).json(json!({"subject": "7", "showtimeId": post.showtime}));
     let url = text(&vouch.send().await.expect(StatusCode::CREATED)["url"]);
     let mut buyer = Browser::new(&post.world);
     buyer.open(url.strip_prefix(ORIGIN).unwrap()).await;
@@ -291,4 +292,35 @@ async fn a_house_is_asked_before_it_erases_somebody() {
     has(&house.submit(erase, &[("sure", "1")]).await.html, &["are erased from the orders"]);
     assert!(!house.open(&order).await.says("ann@example.org"));
     assert_eq!(house.open("/organiser/log").await.html.matches("Erased a person").count(), 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn signing_out_takes_the_copies_of_tickets_off_the_device() {
+    let post = Post::open().await;
+    let mut ann = registered(&post, "ann@example.org").await;
+    assert!(!ann.open("/account").await.headers.contains_key("clear-site-data"));
+    let left = ann.ask("POST", "/account", "key=1&do=sign-out".to_owned()).await;
+    assert_eq!(left.headers["clear-site-data"], "\"storage\"");
+}
+
+#[tokio::test(start_paused = true)]
+async fn who_registers_for_a_sale_comes_back_to_it_and_a_mailbox_enters_once() {
+    let post = Post::open().await;
+    let (world, sale) = (&post.world, format!("/showtimes/{}", post.showtime));
+    world.ok(&world.organizer().await, &format!("PATCH {sale}/entry"), json!({"admits": "confirmed"})).await;
+    for (seat, says) in [("Stalls-A-1", "value=\"ann@example.org\""), ("Stalls-A-2", "has already entered")] {
+        let mut ann = Browser::new(world);
+        ann.open(&format!("/account/register?next={sale}/entry")).await;
+        send(&mut ann, &[("name", "Ann"), ("email", "ann@example.org"), ("password", PASSWORD)], "Check your email")
+            .await;
+        ann.open(&mailed(&post).await).await;
+        send(&mut ann, &[], "Hamlet").await;
+        assert_eq!(ann.path, sale);
+        if ann.submit(&format!("{sale}/hold"), &[("seats", seat)]).await.stand() == "seats" {
+            ann.open(&format!("{sale}?pay=1")).await;
+        }
+        has(&ann.page.html, &[says]);
+        let token = text(&world.log_in("ann@example.org", PASSWORD).await.json()["accessToken"]);
+        world.ok(&token, "DELETE /account", Value::Null).await;
+    }
 }

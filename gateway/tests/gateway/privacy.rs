@@ -25,7 +25,8 @@ async fn an_erasure_leaves_the_books_and_is_repeated_after_a_restore() {
         world.ok(&staff, "POST /erasures", json!({"email": "Ann@example.org"})).await,
         json!({"orders": 1, "complete": false})
     );
-    (wanted["email"], wanted["name"]) = (ERASED_ADDRESS.into(), Null);
+    wanted["email"] = ERASED_ADDRESS.into();
+    wanted.as_object_mut().unwrap().remove("name").unwrap();
     assert_eq!(order_of(&post, &paid).await, wanted);
 
     // An order that may still be paid follows when it has ended.
@@ -58,6 +59,7 @@ async fn names_leave_past_orders_and_sooner_where_nobody_paid() {
         world.gateway.forget_due().await.unwrap();
         [order_of(&post, &paid).await, order_of(&post, &unpaid).await].map(|order| order["email"] == ERASED_ADDRESS)
     };
+    post.cancel(&unpaid).await;
     post.stop_reconciling();
     // The show is in 34 days.
     assert_eq!(erased(63).await, [false, false], "the house has not said when");

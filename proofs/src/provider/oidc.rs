@@ -21,7 +21,9 @@ const LEEWAY_SECS: u64 = 60;
 
 /// What an issuer has last said of itself, and when.
 #[derive(Default)]
-pub(super) struct Discovery(Mutex<Option<(Result<Arc<Issuer>, Failure>, Instant)>>);
+pub(super) struct Discovery(Mutex<Option<(Said, Instant)>>);
+
+type Said = Result<Arc<Issuer>, Failure>;
 
 #[derive(Deserialize)]
 pub(super) struct Issuer {

@@ -199,9 +199,9 @@ export class Basket {
     } else if (code === "need_not_stated" && seats.some((/** @type {string} */ id) => this.chosen.has(id))) {
       for (const id of seats) this.chosen.delete(id);
       this.onTrouble("need", seats);
-    } else if (code === "not_eligible") {
+    } else if (code === "not_eligible" || code === "already_used") {
       this.isStuck = true;
-      location.assign(`/showtimes/${this.showtime}/entry`);
+      location.assign(`/showtimes/${this.showtime}/entry${code === "already_used" ? "?used=1" : ""}`);
     } else if (ENDED.includes(code) || answer.status === 401) {
       this.end();
     } else {

@@ -18,7 +18,12 @@ async function renew() {
     const page = fresh?.ok && fresh.page.querySelector("[data-live=figures]") ? fresh.page : null;
     missed = page ? 0 : missed + 1;
     if (page && parts(page) === parts(document)) placeParts(page);
-    else if (page) placeWhole(page, location.pathname);
+    else if (page) {
+      // The offer to undo outlasts the change that it is about.
+      const toast = one(".toast");
+      placeWhole(page, location.pathname);
+      if (toast) one("main")?.append(toast);
+    }
     const old = one("[data-old]");
     if (old) old.hidden = missed < MISSED_MAX;
   }

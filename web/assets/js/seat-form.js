@@ -80,7 +80,7 @@ export class SeatForm {
     if (!answer || !fresh) {
       if (!answer) tell(text("offline"));
       else if (answer.retryAfter) tell(text("failed"));
-      else if (answer.url.endsWith("/entry")) location.assign(answer.url); // the sale asks for something first
+      else if (new URL(answer.url).pathname.endsWith("/entry")) location.assign(answer.url); // the sale asks for something first
       else leaveHold(); // the buyer is on another page by now
       return false;
     }

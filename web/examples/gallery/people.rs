@@ -23,7 +23,7 @@ const ANN: (&str, &str) = ("email", "ann.byrne@example.org");
 
 fn add<'a>(samples: &'a mut Vec<Sample>, name: &str, topic: Topic, values: &[(&str, &str)]) -> &'a mut Forms {
     let mut forms = Forms::default();
-    forms.values = values.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect();
+    forms.values.extend(values.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())));
     let sample = like(samples, "home", &format!("people-{name}"));
     if matches!(topic, Topic::Team { .. } | Topic::Keys { .. } | Topic::Log { .. } | Topic::Gate { .. }) {
         sample.details.colleague = Some(colleague("admin", &SCOPES[..10]));

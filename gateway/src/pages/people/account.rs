@@ -57,7 +57,7 @@ pub(crate) async fn act(mut visit: Visit, headers: HeaderMap, form: Form) -> Ans
             visit.step("leaving", filled(&[("url", &url)])).await
         }
         Ok(Did::Closed) => {
-            account_cookies::signed_out(&desk)?.into_iter().for_each(|cookie| visit.keep(cookie));
+            super::sign_in::forget_owner(&mut visit)?;
             visit.step("closed", Forms::default()).await
         }
         Err(Ok(step)) => visit.lead(&towards(step, &format!("{ACCOUNT}?done=proved"))),

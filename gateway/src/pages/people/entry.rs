@@ -74,7 +74,9 @@ async fn draw_gate(id: ShowtimeId, caller: Caller, mut visit: Visit, mut forms: 
 
 /// `GET /showtimes/{id}/entry`
 pub(crate) async fn show_entry(Id(id): Id<ShowtimeId>, visit: Visit, query: Query) -> Answer {
-    draw_entry(id, visit, filled(&[("invitation", query.text("invitation").unwrap_or_default())])).await
+    let mut forms = filled(&[("invitation", query.text("invitation").unwrap_or_default())]);
+    forms.wrong.extend(query.text("used").map(|_| ("page".to_owned(), "used")));
+    draw_entry(id, visit, forms).await
 }
 
 /// `POST /showtimes/{id}/entry`: passes the gate, and joins the line if that takes people.

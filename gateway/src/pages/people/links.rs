@@ -2,7 +2,9 @@
 
 use super::sheet::{ACCOUNT, Answer, SIGN_IN, marked, password, wrong_proof};
 use crate::http::problem::Problem;
+use crate::http::{account_cookies, session};
 use crate::pages::form::Form;
+use crate::pages::scene::path_of;
 use crate::pages::visit::{Visit, patiently};
 use axum::extract::Path;
 use http::HeaderMap;
@@ -46,7 +48,7 @@ pub(crate) async fn show_confirm(Path(token): Path<String>, visit: Visit) -> Ans
 }
 
 /// `POST /account/confirm/{token}`. Whoever shows the password for it is signed in too.
-pub(crate) async fn confirm(Path(token): Path<String>, visit: Visit, headers: HeaderMap, form: Form) -> Answer {
+pub(crate) async fn confirm(Path(token): Path<String>, mut visit: Visit, headers: HeaderMap, form: Form) -> Answer {
     let (desk, password) = (visit.desk.clone(), password(&form));
     let (user, account) = match patiently(|| desk.see_link(&token, Purpose::Confirm)).await {
         Ok(found) => found,
@@ -57,7 +59,9 @@ pub(crate) async fn confirm(Path(token): Path<String>, visit: Visit, headers: He
         return again(visit, if is_own { "confirm" } else { "confirm-password" }, &form, fault.into()).await;
     }
     if is_own {
-        return visit.lead(CONFIRMED);
+        let sale = session::cookie(&headers, "wanted", &desk.site()).and_then(|sale| sale.parse().ok());
+        visit.keep(account_cookies::wanted(&desk, None)?);
+        return visit.lead(&sale.map_or_else(|| CONFIRMED.to_owned(), path_of));
     }
     sign_in(visit, &headers, &form, &account.email.unwrap_or_default(), "confirmed").await
 }

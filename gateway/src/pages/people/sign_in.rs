@@ -52,6 +52,11 @@ pub(crate) async fn register(mut visit: Visit, headers: HeaderMap, form: Form) -
     match patiently(|| desk.register(email, &password, form.text("name"), &arrival)).await {
         Ok(entered) => {
             visit.keep_session(&entered).await?;
+            if let Some(sale) =
+                next.strip_prefix("/showtimes/").and_then(|rest| rest.split(['/', '?']).next()?.parse().ok())
+            {
+                visit.keep(account_cookies::wanted(&desk, Some(sale))?);
+            }
             visit.step("mailed", filled(&[("email", email), ("url", &next)])).await
         }
         Err(problem) => visit.step("register", marked(&form, &["name", "email"], wrong_of(problem)?)).await,
@@ -77,6 +82,12 @@ pub(crate) async fn sign_out(visit: &mut Visit, headers: &HeaderMap) -> Result<(
     for caller in [visit.signed_in(), account_cookies::pending(&desk, headers).await].into_iter().flatten() {
         patiently(|| desk.end_session(caller, None)).await?;
     }
-    account_cookies::signed_out(&desk)?.into_iter().for_each(|cookie| visit.keep(cookie));
+    forget_owner(visit)
+}
+
+/// Removes what this browser keeps of whoever was signed in.
+pub(super) fn forget_owner(visit: &mut Visit) -> Result<(), Problem> {
+    account_cookies::signed_out(&visit.desk)?.into_iter().for_each(|cookie| visit.keep(cookie));
+    visit.clears_storage = true;
     Ok(())
 }
