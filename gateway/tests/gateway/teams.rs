@@ -167,7 +167,13 @@ async fn the_log_says_who_did_what_and_only_what_was_done() {
 
     let page = world.ok(&ann.token, "GET /audit-log?limit=6", Null).await;
     let said = lines(&page["items"], &["/actorType", "/actorName", "/action", "/done"]).join("\n");
-    expect_test::expect![[r#""#]].assert_eq(&said);
+    expect_test::expect![[r#"
+        member ann Example prices false
+        key Shop block true
+        member ann Example refund true
+        operator null add-key true
+        member ann Example join true
+        operator null invite true"#]].assert_eq(&said);
     let rest = world.ok(&ann.token, &format!("GET /audit-log?cursor={}", text(&page["nextCursor"])), Null).await;
     assert_eq!(lines(&rest["items"], &["/action"]), ["publish", "event", "venue"]);
     assert_eq!(
