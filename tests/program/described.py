@@ -44,6 +44,13 @@ def before_call(context, case, kwargs):
 
 
 @schemathesis.check
+def stays_signed_in(context, response, case):
+    """Otherwise the rest of a run would get no further than a 401."""
+    if THINGS["token"] and case.path in ("/api/v1/venues", "/api/v1/account/sessions"):
+        assert response.status_code != 401, "the token of the caller does not count"
+
+
+@schemathesis.check
 def code_conformance(context, response, case):
     """Every call has a default answer, so any status fits. The code of a problem has to be listed too."""
     if response.status_code >= 400 and "problem+json" in "".join(response.headers.get("content-type", [])):

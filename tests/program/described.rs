@@ -21,7 +21,7 @@ struct Caller {
 const CALLERS: &[Caller] = &[
     Caller { name: "nobody", token: |_| None, buys: false },
     Caller { name: "guest", token: |demo| Some(demo.guest()), buys: true },
-    Caller { name: "account", token: |demo| Some(text(&demo.account("buyer")["accessToken"])), buys: true },
+    Caller { name: "account", token: |demo| Some(text(&demo.account("regular")["accessToken"])), buys: true },
     Caller { name: "program", token: |demo| Some(text(&demo.api_key()["key"])), buys: false },
     Caller { name: "door", token: |demo| Some(demo.member("door")), buys: false },
     Caller { name: "staff", token: |demo| Some(demo.member("staff")), buys: false },
@@ -31,6 +31,9 @@ const CALLERS: &[Caller] = &[
     Caller { name: "admin", token: |demo| Some(demo.member("admin")), buys: false },
     Caller { name: "operator", token: |demo| Some(demo.ctl_token(&["--admin"])), buys: false },
 ];
+
+/// In the short form the others send only the examples of the description. These reach every handler between them.
+const FUZZED: [&str; 3] = ["account", "admin", "operator"];
 
 #[test]
 #[ignore = "long: just long"]
@@ -100,8 +103,10 @@ impl Demo {
         ]);
         command.args(if is_full {
             &["--phases", "examples,coverage,fuzzing", "--max-examples", "50"][..]
-        } else {
+        } else if FUZZED.contains(&caller.name) {
             &["--phases", "examples,fuzzing", "--max-examples", "2", "--seed", "1"]
+        } else {
+            &["--phases", "examples"]
         });
         let output = command.output().expect("it runs");
         println!("as {}:\n{}", caller.name, String::from_utf8_lossy(&[output.stdout, output.stderr].concat()));

@@ -173,7 +173,8 @@ async fn the_log_says_who_did_what_and_only_what_was_done() {
         member ann Example refund true
         operator null add-key true
         member ann Example join true
-        operator null invite true"#]].assert_eq(&said);
+        operator null invite true"#]]
+    .assert_eq(&said);
     let rest = world.ok(&ann.token, &format!("GET /audit-log?cursor={}", text(&page["nextCursor"])), Null).await;
     assert_eq!(lines(&rest["items"], &["/action"]), ["publish", "event", "venue"]);
     assert_eq!(
