@@ -104,7 +104,7 @@ impl Demo {
         command.args(if is_full {
             &["--phases", "examples,coverage,fuzzing", "--max-examples", "50"][..]
         } else if FUZZED.contains(&caller.name) {
-            &["--phases", "examples,fuzzing", "--max-examples", "2", "--seed", "1"]
+            &["--phases", "examples,fuzzing", "--max-examples", "2", "--seed", "1"][..]
         } else {
             &["--phases", "examples"]
         });
