@@ -124,6 +124,9 @@ fn replace_all(released: &Path, order: &[Part]) {
         eprintln!("{part:?} is new after {:?}", began.elapsed());
     }
     wait_for_level(&cluster);
+    // Tokens of the old version outlast their keys. It also gives operators their key, which the nodes would otherwise do by
+    // themselves, perhaps while they are stopped one by one.
+    eventually("the keys turn", || cluster.ctl(&["rotate-keys"]).output().ok()?.status.success().then_some(()));
     crowd.goes_on(20);
 
     clean_report(rush.finish());
