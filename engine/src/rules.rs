@@ -8,7 +8,7 @@
 pub type Level = u32;
 
 /// The newest level that this program knows.
-pub const LEVEL_MAX: Level = 3;
+pub const LEVEL_MAX: Level = 4;
 
 /// The oldest level whose rules this program still has.
 pub const LEVEL_MIN: Level = 1;

@@ -202,13 +202,14 @@ impl Shard {
     }
 
     fn raise_level(&mut self, ask: &RaiseLevel) -> Result<Outcome, Refusal> {
-        let before = self.state.rules();
+        let (level_before, before) = (self.state.level(), self.state.rules());
         let outcome = self.state.raise_level(ask)?;
         let (rules, now) = (self.state.rules(), self.state.now);
         if rules.seats_by_place != before.seats_by_place {
             self.layouts.follow(rules);
         }
-        if rules != before {
+        // Levels 2 and 3 migrate every showtime and order, which decompresses them. Later levels must not need that.
+        if level_before < 3 && rules != before {
             for id in self.showtimes.keys().copied().collect::<Vec<_>>() {
                 let Showtime { map_digest, seat_map, .. } = &self.showtimes[&id];
                 let layout = self.layouts.again(*map_digest, seat_map, rules).layout;

@@ -28,6 +28,7 @@ pub(super) struct Resting {
     people: Box<[u32]>,
     seat_map: Arc<SeatMap>,
     map_digest: MapDigest,
+    /// The rules when it was compressed. Raising the level past 3 does not update them.
     rules: Rules,
     /// The showtime, once somebody has read it.
     copy: OnceLock<Box<Showtime>>,

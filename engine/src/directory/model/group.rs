@@ -176,8 +176,8 @@ impl Model {
     }
 
     pub(super) fn raise_level(&mut self, ask: &RaiseLevel) -> Result<Outcome, Refusal> {
-        if ask.to == 0 || ask.to > 3 {
-            return Err(bounds("level", format!("{} is not between 1 and 3", ask.to)));
+        if ask.to == 0 || ask.to > 4 {
+            return Err(bounds("level", format!("{} is not between 1 and 4", ask.to)));
         }
         if ask.history == 0 {
             return Err(bounds("history", "0 is no name"));

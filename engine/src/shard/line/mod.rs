@@ -123,6 +123,7 @@ pub(crate) struct Line {
     sells_openly: bool,
     attendance_dirty: bool,
     /// Those of the group. Derived.
+    /// Current up to level 3 only. Rules of later levels must be read from the group's state.
     rules: Rules,
     /// See [`Bounds::look_ups_per_step`].
     look_ups_per_step: usize,

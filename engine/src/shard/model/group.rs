@@ -150,14 +150,14 @@ impl Model {
     }
 
     pub(super) fn raise_level(&mut self, ask: &RaiseLevel) -> Result<Outcome, Refusal> {
-        if ask.to == 0 || ask.to > 3 {
-            return Err(bounds("level", format!("{} is not between 1 and 3", ask.to)));
+        if ask.to == 0 || ask.to > 4 {
+            return Err(bounds("level", format!("{} is not between 1 and 4", ask.to)));
         }
         if ask.history == 0 {
             return Err(bounds("history", "0 is no name"));
         }
         let is_raised = self.level < 2 && ask.to >= 2;
-        if self.level < ask.to {
+        if self.level < ask.to.min(3) {
             for show in self.shows.values_mut() {
                 if is_raised {
                     show.skips_leavers = true;

@@ -34,6 +34,10 @@ fn pay(number: u64) -> ShardCommand {
 
 /// A show that was sold on day 0 and ended on day 1. The first order was never paid.
 fn old_show() -> Shard {
+    old_show_at(LEVEL_MAX)
+}
+
+fn old_show_at(level: crate::Level) -> Shard {
     let (mut shard, showtime) = (Shard::new(GROUP), showtime_id());
     let (opens_at, closes_at) = (Some(Timestamp(5)), Some(Timestamp(DAY)));
     let mut map = Arc::unwrap_or_clone(small_venue());
@@ -46,7 +50,7 @@ fn old_show() -> Shard {
         sale: Sale { method: Method::Passthrough, opens_at, closes_at, ..Sale::default() },
         draw_secret: [1; 32],
     };
-    send(&mut shard, 0, ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })).unwrap();
+    send(&mut shard, 0, ShardCommand::RaiseLevel(RaiseLevel { to: level, history: 1 })).unwrap();
     send(&mut shard, 1, ShardCommand::CreateShowtime(create)).unwrap();
     for number in 1..=ORDERS {
         let (user, choice) = (UserId(number.into()), SeatChoice::Area { area: AreaId(0), quantity: 1 });
@@ -106,6 +110,20 @@ fn a_late_payment_is_applied_alike_whether_or_not_a_replica_has_packed() {
     pack_all(&mut packed);
     assert_eq!((unpacked(&packed), packed.digest()), ((0, 1), plain.digest()));
     packed.audit().unwrap();
+}
+
+#[test]
+fn raising_the_level_from_3_decompresses_nothing() {
+    let raise = |from| {
+        let mut shard = old_show_at(from);
+        pack_all(&mut shard);
+        assert_eq!(unpacked(&shard), (0, 1));
+        send(&mut shard, DAY, ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })).unwrap();
+        assert_eq!(StateMachine::level(&shard), LEVEL_MAX);
+        unpacked(&shard)
+    };
+    assert_eq!(raise(3), (0, 1));
+    assert_eq!(raise(2), (1, 3), "level 3 migrates every showtime and order");
 }
 
 #[test]

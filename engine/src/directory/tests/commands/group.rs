@@ -134,7 +134,10 @@ fn raise_level_entry() -> Entry {
         granted: vec![(DirectoryCommand::RaiseLevel(RaiseLevel { to: 2, history: 1 }), nothing)],
         refused: || vec![row!(RaiseLevel, "OutOfBounds", |ask| ask.to = 9)],
         draw: |dice, _| {
-            DirectoryCommand::RaiseLevel(RaiseLevel { to: dice.pick(&[0, 1, 2, 2, 3]), history: dice.below(5) })
+            DirectoryCommand::RaiseLevel(RaiseLevel {
+                to: dice.pick(&[0, 1, 2, 2, 2, 2, 3, 4, 4, 5]),
+                history: dice.below(5),
+            })
         },
     }
 }
