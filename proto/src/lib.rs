@@ -6,5 +6,6 @@
 /// Version 1 of the protocols. Fields are added, never renumbered.
 #[allow(missing_docs, clippy::all, reason = "generated; the .proto files are documented")]
 pub mod v1 {
-    tonic::include_proto!("vestibule.v1");
+    // `just proto` writes this file, and CI checks that it matches the `.proto` files.
+    include!("generated/vestibule.v1.rs");
 }
