@@ -4,11 +4,13 @@
 FROM rust:1.95-slim-bookworm AS build
 WORKDIR /src
 COPY . .
+# For `--version`: pass `--build-arg VESTIBULE_COMMIT=$(git rev-parse --short=8 HEAD)`.
+ARG VESTIBULE_COMMIT
 # The sources of crates and the compiled files are cached between builds. The binary is copied out, since the cache is
-# not part of the image.
+# not part of the image. Without `-p vestibule`, Cargo would add the features that the simulator and the tests need.
 RUN --mount=type=cache,target=/usr/local/cargo/registry \
     --mount=type=cache,target=/src/target \
-    cargo build --release --locked --bin vestibule --features brokers \
+    cargo build --release --locked -p vestibule --features brokers \
     && install -D target/release/vestibule /out/usr/local/bin/vestibule \
     && install -d -m 0700 /out/data /out/certs
 

@@ -11,7 +11,7 @@ use vestibule_raft::seams::check_address;
 
 /// A virtual waiting room and a seat-booking engine in one replicated system.
 #[derive(Debug, Parser)]
-#[command(name = "vestibule", version, about, max_term_width = 100)]
+#[command(name = "vestibule", version = crate::VERSION, about, max_term_width = 100)]
 pub(crate) struct Cli {
     /// The command; without one, `demo` with its defaults.
     #[command(subcommand)]

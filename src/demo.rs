@@ -319,7 +319,7 @@ Look after the nodes, with another:
 
 Send 2,000 buyers to the line, and watch the page:
 
-  cargo run --release -- rush --url {url} --showtime {showtime} --buyers 2000",
+  cargo run -- rush --url {url} --showtime {showtime} --buyers 2000",
         remembered.nodes.len(),
         remembered.groups,
         root.display(),

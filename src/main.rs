@@ -54,7 +54,11 @@ use tracing_subscriber::EnvFilter;
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
+/// The package version, with the commit where the build knows it: see `build.rs`.
+const VERSION: &str = env!("VESTIBULE_VERSION");
+
 fn main() -> ExitCode {
+    vestibule_raft::set_reported_version(VERSION);
     // Data, backups and keys are only for their owner, even in files that libraries create.
     rustix::process::umask(Mode::RWXG | Mode::RWXO);
     let cli = Cli::parse();

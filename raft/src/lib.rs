@@ -41,6 +41,8 @@ pub mod seams;
 pub mod state;
 mod stop;
 pub mod types;
+mod version;
 pub mod wal;
 
 pub use former_names::*;
+pub use version::set_reported_version;

@@ -546,7 +546,7 @@ impl Access for AccessService {
             disk_full: *self.wal.watch_full().borrow(),
             log_sync_micros: self.wal.stats().sync_mean_nanos / 1_000,
             level_max: self.program_level,
-            version: env!("CARGO_PKG_VERSION").to_owned(),
+            version: crate::version::reported_version().to_owned(),
             clients_level: self.clients.level().unwrap_or_default(),
             disk_free_bytes,
             disk_size_bytes,
