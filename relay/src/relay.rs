@@ -5,7 +5,7 @@ use crate::courier::Courier;
 use crate::follow::{Post, stand_by};
 use crate::metrics::Metrics;
 use crate::starts::tell_starts;
-use futures::future::join_all;
+use futures::future::{BoxFuture, join_all};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
@@ -64,11 +64,21 @@ impl Relay {
         tokio::select! {
             biased;
             () = stop => {}
-            () = self.find_groups(&mut posts) => {}
-            () = tell_starts(Arc::clone(&self.context)) => {}
+            () = self.work(&mut posts) => {}
         }
         self.context.stop.send_replace(true);
         while posts.join_next().await.is_some() {}
+    }
+
+    /// An `async fn` is compiled in the crate that awaits it. Behind this box, that is this crate.
+    fn work<'a>(&'a self, posts: &'a mut JoinSet<()>) -> BoxFuture<'a, ()> {
+        Box::pin(async move {
+            tokio::select! {
+                biased;
+                () = self.find_groups(posts) => {}
+                () = tell_starts(Arc::clone(&self.context)) => {}
+            }
+        })
     }
 
     async fn find_groups(&self, posts: &mut JoinSet<()>) {

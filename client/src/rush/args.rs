@@ -3,6 +3,7 @@
 use super::settling::SETTLE_MAX;
 use super::{Absences, RedirectReport, Redirects, RushOptions, RushReport, progress_bar, run_with_redirects};
 use crate::{Client, entropy_seed};
+use futures::future::BoxFuture;
 use indicatif::ProgressBar;
 use std::fmt;
 use std::str::FromStr;
@@ -81,6 +82,14 @@ impl RushArgs {
         absences: Absences,
         redirects: Redirects,
     ) -> Result<RedirectReport, Box<dyn std::error::Error + Send + Sync>> {
+        // An `async fn` is compiled in the crate that awaits it. Behind this function and its box, that is this crate.
+        fn boxed(args: &RushArgs, absences: Absences, redirects: Redirects) -> BoxFuture<'_, RushResult> {
+            Box::pin(args.run(absences, redirects))
+        }
+        boxed(self, absences, redirects).await
+    }
+
+    async fn run(&self, absences: Absences, redirects: Redirects) -> RushResult {
         let options = self.options();
         let client = Client::new(&self.urls, options.client_settings(), options.seed)?;
         let progress = if self.json { ProgressBar::hidden() } else { progress_bar(self.buyers) };
@@ -94,6 +103,8 @@ impl RushArgs {
         }
     }
 }
+
+type RushResult = Result<RedirectReport, Box<dyn std::error::Error + Send + Sync>>;
 
 /// How long the checks may take after the last buyer. If the cluster does not answer by then, they are given up.
 const RECONCILE_MAX: Duration = Duration::from_secs(180);

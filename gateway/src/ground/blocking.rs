@@ -32,10 +32,13 @@ impl Heavy {
         };
         // The permit moves into the work, so that a caller who stops waiting does not make room for more.
         let permit = Arc::clone(permits).acquire_owned().await.map_err(Fault::internal)?;
-        let done = tokio::task::spawn_blocking(move || {
+        let (sender, result) = tokio::sync::oneshot::channel();
+        // Boxed, so that tokio's task code is compiled once and not for each caller.
+        let job: Box<dyn FnOnce() + Send> = Box::new(move || {
             let _permit = permit;
-            work()
+            let _ = sender.send(work());
         });
-        done.await.map_err(Fault::internal)
+        tokio::task::spawn_blocking(job).await.map_err(Fault::internal)?;
+        result.await.map_err(Fault::internal)
     }
 }

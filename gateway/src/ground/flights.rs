@@ -4,6 +4,7 @@
 //! part of the cluster that is gone, it is asked once, and nobody waits for the others.
 
 use super::fault::Fault;
+use futures::future::BoxFuture;
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -63,12 +64,14 @@ impl<K: Ord + Clone + Send + 'static, T: Clone + Send + Sync + 'static> Flights<
         under_way.insert(key.clone(), coming.clone());
         drop(under_way);
         let (fetching, entry) = (fetch(), Entry { under_way: Arc::clone(&self.0), key, coming: coming.clone() });
-        // It goes on if its callers have left.
-        tokio::spawn(async move {
+        // Boxed, so that tokio's task code is compiled once and not for each type of fetch.
+        let task: BoxFuture<'static, ()> = Box::pin(async move {
             let fetched = fetching.await;
             drop(entry);
             answered.send_replace(Some(fetched));
         });
+        // It goes on if its callers have left.
+        tokio::spawn(task);
         coming
     }
 

@@ -7,9 +7,11 @@ use crate::desk::Desk;
 use crate::ground::effects;
 use crate::tokens::{Caller, Via};
 use axum::extract::{FromRequestParts, RawPathParams, Request, State};
+use axum::handler::Handler;
 use axum::middleware::{self, Next};
 use axum::response::Response;
 use axum::routing::MethodRouter;
+use futures::future::BoxFuture;
 use http::request::Parts;
 use std::sync::Arc;
 use vestibule_api::rights::{Scope, Who};
@@ -35,7 +37,10 @@ macro_rules! table {
             axum::Router::new()$(.route(concat!($base, $path), $crate::http::table::guarded(
                 desk,
                 (vestibule_api::rights::Who::$who, $crate::http::table::table!(@need $who $($($need)+)?)),
-                axum::routing::on(axum::routing::MethodFilter::$method, $handler),
+                axum::routing::on(
+                    axum::routing::MethodFilter::$method,
+                    $crate::http::table::ErasedHandler(|request, desk| axum::handler::Handler::call($handler, request, desk)),
+                ),
             )))+
         }
     };
@@ -46,6 +51,19 @@ macro_rules! table {
     (@need $who:ident $scope:ident, $action:literal) => { Some((vestibule_api::rights::Scope::$scope, Some($action))) };
 }
 pub(crate) use table;
+
+/// A handler behind a function pointer. axum's routing is generic over the handler, and with one type for all routes it is
+/// compiled once. The call costs nothing more, since axum boxes the future of every handler.
+#[derive(Clone, Copy)]
+pub(crate) struct ErasedHandler(pub(crate) fn(Request, Arc<Desk>) -> BoxFuture<'static, Response>);
+
+impl Handler<(), Arc<Desk>> for ErasedHandler {
+    type Future = BoxFuture<'static, Response>;
+
+    fn call(self, request: Request, desk: Arc<Desk>) -> Self::Future {
+        (self.0)(request, desk)
+    }
+}
 
 /// Adds the check of the caller's role to a route. Whether something belongs to the caller is checked where it is read.
 pub(crate) fn guarded(
