@@ -29,6 +29,8 @@ mod client;
 mod endpoint;
 #[cfg(feature = "kafka")]
 mod kafka;
+// Outside of `kafka`, so that its tests run without the feature.
+mod kafka_partition;
 mod message;
 #[cfg(feature = "nats")]
 mod nats;

@@ -1,4 +1,7 @@
 //! NATS JetStream: one message at a time, each acknowledged by its stream.
+//!
+//! A JetStream publish is a plain request with a JSON reply. The client's `jetstream` feature is not used, because it would
+//! enable tokio's `test-util` in the shipped binary.
 
 use crate::broker::BrokerError;
 use crate::client::{Client, Failure};
@@ -6,10 +9,11 @@ use crate::endpoint::{Endpoint, Tls, tls};
 use crate::message::{CONTENT_TYPE, Message, is_dotted_name};
 use crate::pool::PATIENCE;
 use crate::settings::NatsSettings;
-use async_nats::jetstream::context::{PublishError, PublishErrorKind};
-use async_nats::jetstream::{self, Context, ErrorCode};
-use async_nats::{ConnectOptions, HeaderMap, HeaderValue};
-use std::error::Error;
+use async_nats::{ConnectOptions, HeaderMap, HeaderValue, Request, RequestError, RequestErrorKind};
+use serde::Deserialize;
+
+/// JetStream's error code for a message that exceeds the stream's `max_msg_size`.
+const MESSAGE_TOO_LARGE: u64 = 10054;
 
 pub(crate) struct Nats {
     settings: NatsSettings,
@@ -34,9 +38,9 @@ impl Nats {
 }
 
 impl Client for Nats {
-    type Link = Context;
+    type Link = async_nats::Client;
 
-    async fn connect(&self) -> Result<Context, Failure> {
+    async fn connect(&self) -> Result<Self::Link, Failure> {
         // The pool connects again. Left alone, the client would try for ever, even after it is dropped. To it, 0 means no limit.
         let mut options = ConnectOptions::new().name("vestibule").max_reconnects(1).ignore_discovered_servers();
         if let (Some(user), Some(password)) = (&self.settings.user, &self.settings.password) {
@@ -49,43 +53,63 @@ impl Client for Nats {
             options = options.require_tls(true).tls_client_config((**tls).clone());
         }
         let unreachable = |error| Failure::Broken(format!("cannot connect to {}: {error}", self.endpoint));
-        let client = options.connect(format!("nats://{}", self.endpoint)).await.map_err(unreachable)?;
-        // Half, so that a link that died unnoticed leaves time for a new one.
-        Ok(jetstream::ContextBuilder::new().timeout(PATIENCE / 2).build(client))
+        options.connect(format!("nats://{}", self.endpoint)).await.map_err(unreachable)
     }
 
-    async fn send(&self, link: &mut Context, message: &Message, _: &[Message]) -> Result<usize, Failure> {
+    async fn send(&self, link: &mut Self::Link, message: &Message, _: &[Message]) -> Result<usize, Failure> {
         let subject = format!("{}.{}", self.settings.subject, message.name);
         let mut headers = HeaderMap::new();
         for (name, value) in [("Nats-Msg-Id", &*message.id), ("Content-Type", CONTENT_TYPE)] {
             headers.insert(name, value.parse::<HeaderValue>().map_err(|error| Failure::Final(error.to_string()))?);
         }
-        let acknowledged =
-            async { link.publish_with_headers(subject.clone(), headers, message.body.clone().into()).await?.await };
-        match acknowledged.await.map_err(|error| failure(&error, &subject))?.sequence {
+        // Half, so that a link that died unnoticed leaves time for a new one.
+        let request = Request::new().headers(headers).payload(message.body.clone().into()).timeout(Some(PATIENCE / 2));
+        let reply = link.send_request(subject.clone(), request).await.map_err(|error| failure(&error, &subject))?;
+        match serde_json::from_slice(&reply.payload) {
+            Ok(PublishReply::Error { error }) if error.err_code == MESSAGE_TOO_LARGE => {
+                Err(Failure::Final("the message is too large for the stream's max_msg_size".to_owned()))
+            }
+            Ok(PublishReply::Error { error: ApiError { err_code, description } }) => {
+                Err(Failure::Refused(format!("the stream refuses the message: {description} (error code {err_code})")))
+            }
             // A cluster can call a message a duplicate while the first copy is still on its way to the stream.
-            0 => Err(Failure::Refused("the stream has not stored the message yet".to_owned())),
-            _ => Ok(1),
+            Ok(PublishReply::Ack { seq: 0 }) => {
+                Err(Failure::Refused("the stream has not stored the message yet".to_owned()))
+            }
+            Ok(PublishReply::Ack { .. }) => Ok(1),
+            Err(_) => Err(Failure::Broken(format!("the reply on {subject} is not a JetStream acknowledgement"))),
         }
     }
 }
 
-fn failure(error: &PublishError, subject: &str) -> Failure {
-    let refusal = error.source().and_then(|source| source.downcast_ref::<jetstream::Error>());
-    match (error.kind(), refusal) {
-        (PublishErrorKind::StreamNotFound, _) => Failure::Refused(format!(
+/// JetStream's reply to a publish. An error reply has a `seq` too, so it is tried first.
+#[derive(Deserialize)]
+#[serde(untagged)]
+enum PublishReply {
+    Error { error: ApiError },
+    Ack { seq: u64 },
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct ApiError {
+    err_code: u64,
+    description: String,
+}
+
+fn failure(error: &RequestError, subject: &str) -> Failure {
+    match error.kind() {
+        RequestErrorKind::NoResponders => Failure::Refused(format!(
             "no stream takes the subject {subject}: create one, or wait until it has a leader"
         )),
-        (PublishErrorKind::MaxPayloadExceeded, _) => {
+        RequestErrorKind::MaxPayloadExceeded => {
             Failure::Final("the message is too large for the server's max_payload".to_owned())
         }
-        (PublishErrorKind::TimedOut, _) => {
+        RequestErrorKind::TimedOut => {
             Failure::Broken(format!("no acknowledgement came: NATS is slow, or we may not publish to {subject}"))
         }
-        (_, Some(refusal)) if refusal.error_code() == ErrorCode::STREAM_MESSAGE_EXCEEDS_MAXIMUM => {
-            Failure::Final("the message is too large for the stream's max_msg_size".to_owned())
+        RequestErrorKind::InvalidSubject | RequestErrorKind::Other => {
+            Failure::Broken(format!("the connection broke: {error}"))
         }
-        (_, Some(refusal)) => Failure::Refused(format!("the stream refuses the message: {refusal}")),
-        (_, None) => Failure::Broken(format!("the connection broke: {error}")),
     }
 }

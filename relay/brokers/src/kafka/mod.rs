@@ -1,21 +1,20 @@
 //! Kafka, through `rskafka`: one batch at a time, to the leader of the key's partition.
 //!
-//! `partition`: which one a key has. `failure`: the library's errors in words.
+//! `failure`: the library's errors in words.
 //!
 //! When Kafka throttles us for a quota, `rskafka` waits and sends the batch again, although it is stored. So a quota that
 //! is too small causes repeats. The pool's deadline ends them.
 
 mod failure;
-mod partition;
 
 use crate::broker::BrokerError;
 use crate::client::{Client, Failure};
 use crate::endpoint::{Endpoint, Tls, tls};
+use crate::kafka_partition::partition_of;
 use crate::message::{CONTENT_TYPE, Message};
 use crate::settings::{KafkaSettings, Mechanism, Sasl};
 use failure::{failure, refusal};
 use futures::future::select_ok;
-use partition::partition_of;
 use rskafka::BackoffConfig;
 use rskafka::chrono::DateTime;
 use rskafka::client::error::ProtocolError;

@@ -2,7 +2,7 @@
 
 use std::num::NonZeroU32;
 
-pub(super) fn partition_of(key: &[u8], partition_count: NonZeroU32) -> u32 {
+pub(crate) fn partition_of(key: &[u8], partition_count: NonZeroU32) -> u32 {
     (murmur2(key) & 0x7fff_ffff) % partition_count
 }
 
