@@ -44,7 +44,7 @@ pub fn render_with(view: &View, frame: &Frame, details: &Details) -> Result<Stri
     template.render(context(view, frame, details)).map_err(RenderError::new)
 }
 
-/// A text of the pages that has no variables, for files that use the same words.
+/// A text that has no variables, such as a column header of an export.
 pub fn word(id: &str, language: Language) -> Result<String, RenderError> {
     pages(language)?.render_str("{{ t(id) }}", context! { id }).map_err(RenderError::new)
 }

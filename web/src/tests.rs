@@ -45,10 +45,8 @@ fn every_text_is_used_and_every_language_has_it() {
     seen.extend((1..=12).map(|month| format!("month-{month}")));
     seen.extend((1..=7).flat_map(|day| [format!("weekday-{day}"), format!("weekday-short-{day}")]));
     seen.extend(["span-hours".to_owned(), "span-seconds".to_owned(), "clock-utc".to_owned()]);
-    // Only files for spreadsheets have these.
-    seen.extend(["report-payment", "report-on-its-way", "report-refund", "report-sales"].map(str::to_owned));
-    seen.extend(["guests-last-name", "guests-wheelchairs", "figures-time", "figures-in-minutes"].map(str::to_owned));
-    seen.extend(["money-time", "money-show", "money-reference", "money-id"].map(str::to_owned));
+    assert!(!seen.iter().any(|id| id.starts_with("export-")), "a page uses a frozen text of the exports");
+    seen.extend(english.iter().filter(|id| id.starts_with("export-")).cloned());
     // Mails are put together, and tested, in `vestibule-letters`.
     seen.extend(english.iter().filter(|id| id.starts_with("letter-")).cloned());
     assert_eq!(seen.difference(&english).collect::<Vec<_>>(), Vec::<&String>::new(), "used, but missing");

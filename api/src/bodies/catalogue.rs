@@ -117,5 +117,5 @@ impl From<EventInput> for EventDetails {
     }
 }
 
-/// The longest text of a search, in characters: as many as the fields of the page take.
+/// The most characters that the search fields of the pages take. The API accepts longer texts.
 pub const SEARCH_LEN_MAX: usize = 200;

@@ -2,7 +2,7 @@
 
 use super::call::{Call, Group, JSON, call, number, text};
 use super::schemas::Schemas;
-use crate::bodies::catalogue::{EventList, EventWithShowtimes, SEARCH_LEN_MAX};
+use crate::bodies::catalogue::{EventList, EventWithShowtimes};
 use crate::bodies::compact_seat_map::CompactSeatMap;
 use crate::bodies::drafts::DraftBody;
 use crate::bodies::draw::{DrawBody, ReceiptBody};
@@ -17,7 +17,7 @@ use crate::bodies::showtimes::ShowtimeBody;
 use crate::code::Code;
 use crate::media::Media;
 use serde_json::json;
-use utoipa::openapi::schema::{ObjectBuilder, OneOfBuilder, Type};
+use utoipa::openapi::schema::OneOfBuilder;
 use utoipa::openapi::{RefOr, Schema};
 
 pub(super) const GROUPS: &[Group] = &[
@@ -33,8 +33,8 @@ pub(super) const GROUPS: &[Group] = &[
 ];
 
 /// The parameter `token` of streams.
-const HERE: &str =
-    "A token of who watches, where no `Authorization` can be sent. While the stream is open, they count as present.";
+const HERE: &str = "The buyer's token, for clients that cannot send `Authorization`. The buyer counts as present while the stream is open. \
+     An invalid token is ignored.";
 
 fn what_is_on() -> Vec<Call> {
     vec![
@@ -42,10 +42,10 @@ fn what_is_on() -> Vec<Call> {
             .about(
                 "An `Age` header tells how many seconds ago the gateway last heard of changes, if that is more than one.",
             )
-            .query("q", searched(), "Up to 20 words in the title, the description, the city, the performers or a venue.")
+            .query("q", text(), "Words in the title, description, city, performers or venue. More than 1,000 bytes match nothing.")
 .query("order", super::call::one_of(&["made", "next"]), "`next`: the next show first. Default `made`.")
-            .query("city", searched(), "Only events in this city.")
-            .query("category", searched(), "Only events of this category.")
+            .query("city", text(), "Only events in this city.")
+            .query("category", text(), "Only events of this category.")
             .query("from", text(), "Only events with a showtime from this time on. A day, `2027-03-13`, is the venue's.")
             .query("to", text(), "Only events with a showtime up to this time or day.")
             .query("limit", number(1, 1_000), "How many at most. Default 50.")
@@ -75,13 +75,8 @@ fn what_is_on() -> Vec<Call> {
             .query("since", text(), "`{history}-{sequence}` of the last message.")
             .query("token", text(), HERE)
             .gives_nothing(101, "The WebSocket is open")
-            .refuses(&[Code::UpgradeRequired, Code::TooManyStreams, Code::TokenExpired, Code::InvalidToken, Code::GuestsNotAllowed]),
+            .refuses(&[Code::UpgradeRequired, Code::TooManyStreams]),
     ]
-}
-
-/// A text to search for.
-fn searched() -> ObjectBuilder {
-    ObjectBuilder::new().schema_type(Type::String).max_length(Some(SEARCH_LEN_MAX))
 }
 
 fn showtime_or_draft(schemas: &mut Schemas) -> RefOr<Schema> {
@@ -99,7 +94,7 @@ fn line() -> Vec<Call> {
             .header("Last-Event-ID", "The last event that you have. Browsers send it by themselves.")
             .query("token", text(), HERE)
             .gives_as(200, "text/event-stream", None, "The stream")
-            .refuses(&[Code::TooManyStreams, Code::TokenExpired, Code::InvalidToken, Code::GuestsNotAllowed]),
+            .refuses(&[Code::TooManyStreams]),
         call("joinLine", "POST /showtimes/{showtime}/queue/entries", "Takes a ticket, which is a place in line.")
             .about(
                 "Each buyer has one ticket in a line. Whoever has one gets the same again. Whoever missed the call, too: the \

@@ -43,7 +43,7 @@ pub(super) const GROUPS: &[Group] = &[
 fn venues() -> Vec<Call> {
     vec![
         call("listVenues", "GET /venues", "Lists the venues of your organisation.")
-            .query("limit", number(1, 1_000), "How many at most. Without it, all of them.")
+            .query("limit", number(0, u32::MAX), "The most items to return. Without it, or with 0, all are returned.")
             .query("cursor", text(), "The `nextCursor` of the page before.")
             .gives::<VenueList<'_>>(200, "The venues"),
         call("createVenue", "POST /venues", "Makes a venue of a seating plan.")
@@ -123,7 +123,7 @@ fn showtimes() -> Vec<Call> {
             .refuses(SALE)
             .refuses(&[Code::VenueTaken, Code::NoSuchShowtime]),
         call("listDrafts", "GET /drafts", "Lists the showtimes that the house plans.")
-            .query("limit", number(1, 1_000), "How many at most. Without it, all of them.")
+            .query("limit", number(0, u32::MAX), "The most items to return. Without it, or with 0, all are returned.")
             .query("cursor", text(), "The `nextCursor` of the page before.")
             .gives::<DraftList>(200, "The drafts"),
         call("changeDraft", "PATCH /showtimes/{showtime}", "Changes any part of a draft.")

@@ -2,12 +2,12 @@
 
 use super::state::Desk;
 use crate::ground::fault::Fault;
-use crate::mirror::{Calendar, EventsFound, OnTheBill, check_search, read_event};
+use crate::mirror::{Calendar, EventsFound, OnTheBill, read_event};
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, Particulars, ShowtimeRecord,
+    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, Particulars, SEARCH_LEN_MAX, ShowtimeRecord,
 };
 
 /// The longest page of a list.
@@ -24,7 +24,11 @@ impl Desk {
         if !(1..=LIMIT_MAX).contains(&filter.limit) {
             return Err(Fault::Malformed(format!("limit is not between 1 and {LIMIT_MAX}")).of_field("limit"));
         }
-        check_search(&filter)?;
+        // No event matches such a text, so it is neither searched for nor cached.
+        if [&filter.text, &filter.city, &filter.category].into_iter().flatten().any(|text| text.len() > SEARCH_LEN_MAX)
+        {
+            return Ok(EventsFound::default());
+        }
         if let Some(found) = self.catalogue.find(&filter, calendar).await {
             return Ok(found);
         }

@@ -2,7 +2,7 @@
 
 use super::state::Desk;
 use crate::ground::fault::{Fault, no_such_showtime, out_of_bounds};
-use crate::ground::spreadsheet::{Cell, Table, word};
+use crate::ground::spreadsheet::{Cell, Table, headers};
 use crate::ground::zones;
 use crate::mirror::{OnTheBill, Showtime};
 use crate::tokens::Caller;
@@ -97,18 +97,11 @@ impl ShowDemand {
 
     /// As a table for a file, one line for each showtime. What is not counted, or not reached, is an empty cell.
     pub(crate) fn table(shows: &[Self], language: Language) -> Table {
-        let word = |id: &str| word(id, language);
-        let unpaid = &Step::NAMES[..5];
-        let mut heads: Vec<String> = ["org-show", "report-days-one", "figures-time"].map(word).into();
-        heads.extend(Step::NAMES.map(|name| word(&format!("figures-{name}"))));
-        heads.extend(unpaid.iter().map(|name| word(&format!("figures-lost-{name}"))));
-        heads.extend(["figures-still", "figures-outside", "figures-for-sale", "org-seats-sold"].map(word));
-        heads.extend((0..Demand::SPANS.len()).map(|span| word(&format!("figures-within-{span}"))));
-        let minutes = word("figures-in-minutes");
-        heads
-            .extend(Demand::PERCENTS.map(|percent| format!("{} {minutes}", word(&format!("figures-until-{percent}")))));
-        heads.extend(["report-revenue", "report-returned", "report-net", "plan-currency"].map(word));
-        Table { heads, rows: shows.iter().map(Self::row).collect(), language }
+        let columns = "show day time queued called entered chose ordered paid lost-queued lost-called lost-entered \
+                       lost-chose lost-ordered in-progress paid-without-queue seats-on-sale seats-sold \
+                       sold-within-0 sold-within-1 sold-within-2 minutes-until-25 minutes-until-50 minutes-until-90 \
+                       minutes-until-100 gross refunded net currency";
+        Table { heads: headers("figures", columns, language), rows: shows.iter().map(Self::row).collect(), language }
     }
 
     fn row(&self) -> Vec<Cell> {

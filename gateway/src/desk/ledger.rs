@@ -4,7 +4,7 @@ use super::paying_back::{OFFSET, Repayment};
 use super::state::Desk;
 use super::venues::time_zone;
 use crate::ground::fault::{Fault, out_of_bounds};
-use crate::ground::spreadsheet::{Cell, Table, word};
+use crate::ground::spreadsheet::{Cell, Table, export_text, headers};
 use crate::ground::typed::order_number;
 use crate::ground::zones;
 use crate::tokens::Caller;
@@ -147,7 +147,7 @@ impl Ledger {
             let texts = [
                 local.strftime("%H:%M:%S").to_string(),
                 way_of(line).to_owned(),
-                words.entry(kind).or_insert_with(|| word(&format!("money-kind-{kind}"), language)).clone(),
+                words.entry(kind).or_insert_with(|| export_text("ledger", &format!("kind-{kind}"), language)).clone(),
             ];
             let ids = [
                 line.amount.currency.to_string(),
@@ -159,13 +159,10 @@ impl Ledger {
             let cells = std::iter::once(Cell::Day(local.date())).chain(texts.map(Cell::Text));
             cells.chain(sums.money(line.amount.currency).map(Cell::Money)).chain(ids.map(Cell::Text)).collect()
         });
-        let heads = "report-days-one money-time money-way money-what money-paid money-refunded money-withdrawn money-net \
-                     plan-currency order money-show money-reference money-id";
-        let head = |id| match word(id, language) {
-            time if id == "money-time" => format!("{time} ({})", self.zone),
-            word => word,
-        };
-        Table { rows: rows.collect(), heads: heads.split_whitespace().map(head).collect(), language }
+        let columns = "day time method kind paid refunded withdrawn net currency order show reference id";
+        let mut heads = headers("ledger", columns, language);
+        heads[1] += &format!(" ({})", self.zone);
+        Table { rows: rows.collect(), heads, language }
     }
 }
 

@@ -3,7 +3,7 @@
 use super::sales::quantity;
 use super::state::Desk;
 use crate::ground::fault::Fault;
-use crate::ground::spreadsheet::{Cell, Table, word};
+use crate::ground::spreadsheet::{Cell, Table, export_text, headers};
 use crate::ground::zones;
 use crate::mirror::Showtime;
 use crate::tokens::Caller;
@@ -206,9 +206,8 @@ impl Movements {
 
     /// As a table for a file, in the words of the page.
     pub(crate) fn table(&self, language: Language) -> Table {
-        let word = |id| word(id, language);
-        let [everybody, payment, refund, due] =
-            ["report-everybody", "report-payment", "report-refund", "report-on-its-way"].map(word);
+        let [everybody, payment, refund, due] = ["general-sale", "kind-payment", "kind-refund", "kind-refund-pending"]
+            .map(|key| export_text("sales", key, language));
         let rows = self.list.iter().map(|movement| {
             let [gross, returned, net] = self.money(movement.sums);
             let what = match movement.purpose {
@@ -229,18 +228,8 @@ impl Movements {
                 Cell::Text(movement.order.to_string()),
             ]
         });
-        let heads = [
-            "report-days-one",
-            "report-channels-one",
-            "report-categories-one",
-            "office-seats",
-            "report-revenue",
-            "report-returned",
-            "plan-currency",
-            "report-net",
-            "order",
-        ];
-        Table { heads: heads.map(word).into(), rows: rows.collect(), language }
+        let heads = headers("sales", "day allocation price-band seats gross refunded currency net order", language);
+        Table { heads, rows: rows.collect(), language }
     }
 }
 

@@ -4,7 +4,7 @@ use super::last_names::last_name;
 use super::seat_words::write_places;
 use super::state::Desk;
 use crate::ground::fault::{Fault, no_such_showtime};
-use crate::ground::spreadsheet::{Cell, Table, word};
+use crate::ground::spreadsheet::{Cell, Table, headers};
 use crate::mirror::{Layout, OnTheBill, Showtime};
 use crate::tokens::Caller;
 use jiff::civil::Date;
@@ -200,16 +200,8 @@ impl Guests {
                 Cell::Number(wheelchairs(&guest.places).into()),
             ]
         });
-        let heads = [
-            "pass-name",
-            "office-email",
-            "office-seats",
-            "guests-quantity",
-            "order",
-            "guests-last-name",
-            "guests-wheelchairs",
-        ];
-        Table { heads: heads.map(|id| word(id, language)).into(), rows: rows.collect(), language }
+        let heads = headers("guests", "name email seats people order last-name wheelchair-spaces", language);
+        Table { heads, rows: rows.collect(), language }
     }
 }
 

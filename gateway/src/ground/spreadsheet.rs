@@ -117,9 +117,15 @@ impl Table {
     }
 }
 
-/// A word of the pages' texts, in the reader's language.
-pub(crate) fn word(id: &str, language: Language) -> String {
-    vestibule_web::word(id, language).unwrap_or_else(|_| id.to_owned())
+/// The text `export-{export}-{key}` of `web/texts/*/export.ftl`. Those texts are frozen, unlike the wording of pages.
+pub(crate) fn export_text(export: &str, key: &str, language: Language) -> String {
+    let id = format!("export-{export}-{key}");
+    vestibule_web::word(&id, language).unwrap_or(id)
+}
+
+/// The column headers of an export, from keys separated by spaces. A new column goes last.
+pub(crate) fn headers(export: &str, keys: &str, language: Language) -> Vec<String> {
+    keys.split_whitespace().map(|key| export_text(export, key, language)).collect()
 }
 
 /// A text that no spreadsheet takes for a formula, even without quotes: if needed, an apostrophe is put before it.

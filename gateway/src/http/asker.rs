@@ -1,11 +1,10 @@
 //! Who asks, where everybody may ask.
 
 use super::extract::Query;
-use super::problem::Problem;
 use crate::desk::Desk;
 use crate::presence::Stay;
 use crate::tokens::Caller;
-use axum::extract::FromRequestParts;
+use axum::extract::{FromRequestParts, RawPathParams};
 use http::request::Parts;
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -36,9 +35,9 @@ impl Asker {
 pub(crate) struct Watcher(Asker);
 
 impl FromRequestParts<Arc<Desk>> for Watcher {
-    type Rejection = Problem;
+    type Rejection = Infallible;
 
-    async fn from_request_parts(parts: &mut Parts, desk: &Arc<Desk>) -> Result<Self, Problem> {
+    async fn from_request_parts(parts: &mut Parts, desk: &Arc<Desk>) -> Result<Self, Infallible> {
         if desk.streams.is_full() {
             // Refusing many has to cost little.
             return Ok(Self(Asker(None)));
@@ -48,17 +47,12 @@ impl FromRequestParts<Arc<Desk>> for Watcher {
             let Ok(asker) = Asker::from_request_parts(parts, desk).await;
             return Ok(Self(asker));
         };
-        match desk.tokens.verify(token).await {
-            Ok(verified) => {
-                let Ok(params) = axum::extract::RawPathParams::from_request_parts(parts, desk).await else {
-                    return Ok(Self(Asker(None)));
-                };
-                Ok(Self(Asker(super::session::acting(desk, verified.caller, &params).await.ok())))
-            }
-            // The stream works without.
-            Err(fault) if fault.is_accident() => Ok(Self(Asker(None))),
-            Err(fault) => Err(fault.into()),
-        }
+        // The stream is public, so it opens with an invalid token too.
+        let verified = desk.tokens.verify(token).await;
+        let (Ok(verified), Ok(params)) = (verified, RawPathParams::from_request_parts(parts, desk).await) else {
+            return Ok(Self(Asker(None)));
+        };
+        Ok(Self(Asker(super::session::acting(desk, verified.caller, &params).await.ok())))
     }
 }
 

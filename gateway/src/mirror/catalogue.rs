@@ -24,7 +24,6 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::sync::{OnceCell, Semaphore, watch};
 use tokio::time::Instant;
-use vestibule_api::bodies::catalogue::SEARCH_LEN_MAX;
 use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{
     CatalogueEvent, CataloguePart, DirectoryQuery, EventEntry, EventFilter, EventId, EventText, Millis, Sequence,
@@ -47,6 +46,8 @@ const SIZE_PAUSE: Duration = Duration::from_secs(600);
 const OVERHEAD: usize = 400;
 /// How many events a search looks at before other requests have their turn: less than a millisecond of work.
 const EVENTS_A_LOOK: usize = 1_000;
+/// That holds for a search text of up to this many bytes. A longer text gets proportionally fewer events.
+const USUAL_TEXT_LEN: usize = 200;
 
 /// How many searches are remembered with what they found, and the longest list that is.
 const SEARCHES_MAX: NonZeroUsize = NonZeroUsize::new(64).expect("it is not 0");
@@ -268,8 +269,10 @@ impl Catalogue {
         // If the last event of the page before is gone, the list begins again.
         let last = search.filter.after.and_then(|id| copy.events.get(&id)?.rank(search));
         let from = search.after.map_or(Bound::Unbounded, Bound::Excluded);
+        let text_len = search.filter.text.as_ref().map_or(0, String::len);
+        let events_max = (EVENTS_A_LOOK * USUAL_TEXT_LEN / text_len.max(USUAL_TEXT_LEN)).max(1);
         for (looked, (&id, listed)) in copy.events.range((from, Bound::Unbounded)).enumerate() {
-            if looked == EVENTS_A_LOOK {
+            if looked == events_max {
                 return Some(false);
             }
             search.after = Some(id);
@@ -449,25 +452,4 @@ impl Copied {
             };
         }
     }
-}
-
-/// The most words of a search.
-const WORDS_MAX: usize = 20;
-
-/// Refuses a search whose texts are longer than anybody needs.
-pub(crate) fn check_search(filter: &EventFilter) -> Result<(), Fault> {
-    let texts = [("q", &filter.text), ("city", &filter.city), ("category", &filter.category)];
-    for (field, text) in texts.into_iter().filter_map(|(field, text)| Some((field, text.as_deref()?))) {
-        let len = text.chars().count();
-        if len > SEARCH_LEN_MAX {
-            let detail = format!("{field} has {len} characters, and a search takes {SEARCH_LEN_MAX} at most");
-            return Err(Fault::Malformed(detail).of_field(field));
-        }
-        let words = text.split_whitespace().count();
-        if words > WORDS_MAX {
-            let detail = format!("{field} has {words} words, and a search takes {WORDS_MAX} at most");
-            return Err(Fault::Malformed(detail).of_field(field));
-        }
-    }
-    Ok(())
 }

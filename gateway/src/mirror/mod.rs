@@ -23,7 +23,7 @@ mod seats;
 mod showtime;
 
 pub(crate) use cache::Mirror;
-pub(crate) use catalogue::{Calendar, Catalogue, EventsFound, check_search};
+pub(crate) use catalogue::{Calendar, Catalogue, EventsFound};
 pub(crate) use glances::Glances;
 pub(crate) use layout::Layout;
 pub(crate) use own_writes::Fact;

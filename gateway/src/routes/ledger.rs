@@ -2,7 +2,7 @@
 
 use super::reports::{file, kind, slug};
 use crate::desk::{Desk, Ledger, Payout, Span, kind_of, reference_of, way_of};
-use crate::ground::spreadsheet::word;
+use crate::ground::spreadsheet::export_text;
 use crate::http::answers::json;
 use crate::http::extract::{Query, read_body};
 use crate::http::language::ReaderLanguage;
@@ -29,7 +29,7 @@ pub(super) async fn show(
     let ([zone, way], kind) = (["timeZone", "way"].map(|name| query.text(name).map(str::to_owned)), kind(&query)?);
     let ledger = desk.see_ledger(caller, &Span { from: query.day("from")?, to: query.day("to")?, zone, way }).await?;
     let Some(kind) = kind else { return desk.file_work.run(move || json(StatusCode::OK, &body(&ledger))).await? };
-    let name = slug(&format!("{} {} {}", word("money-ledger", language), ledger.from, ledger.to));
+    let name = slug(&format!("{} {} {}", export_text("ledger", "file", language), ledger.from, ledger.to));
     file(&desk, move || ledger.table(language), kind, &name).await
 }
 

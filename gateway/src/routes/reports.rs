@@ -1,7 +1,7 @@
 //! Figures, sales and guests, as JSON and as files for a spreadsheet.
 
 use crate::desk::{COMPARED_MAX, Desk, Guests, ShowDemand};
-use crate::ground::spreadsheet::{Kind, Table, word};
+use crate::ground::spreadsheet::{Kind, Table, export_text};
 use crate::ground::zones;
 use crate::http::answers::json;
 use crate::http::extract::{Id, Query};
@@ -96,7 +96,11 @@ pub(super) async fn compare(
     let Some(kind) = kind else {
         return json(StatusCode::OK, &FiguresList { items: found.iter().map(figures_body).collect() });
     };
-    let name = slug(&format!("{} {}", word("figures", language), zones::day(desk.clock.now(), &zones::named(None))));
+    let name = slug(&format!(
+        "{} {}",
+        export_text("figures", "file", language),
+        zones::day(desk.clock.now(), &zones::named(None))
+    ));
     file(&desk, move || ShowDemand::table(&found, language), kind, &name).await
 }
 
@@ -139,7 +143,7 @@ pub(super) async fn sales(
     let kind = kind(&query)?;
     let movements = desk.see_movements(caller, id).await?;
     if let Some(kind) = kind {
-        let name = name_of(&desk, "report-sales", language, &movements.showtime).await;
+        let name = name_of(&desk, "sales", language, &movements.showtime).await;
         return file(&desk, move || movements.table(language), kind, &name).await;
     }
     let days = movements.by(|movement| movement.day).into_iter().map(|(day, sums)| {
@@ -210,9 +214,9 @@ pub(super) fn kind(query: &Query) -> Result<Option<Kind>, Problem> {
     }
 }
 
-/// The name of a file about a showtime, such as `sales-hamlet-2026-12-24-1930`. `what` is the id of a text.
-async fn name_of(desk: &Desk, what: &str, language: Language, showtime: &Showtime) -> String {
-    let (what, info) = (word(what, language), &showtime.info);
+/// The name of a file about a showtime, such as `sales-hamlet-2026-12-24-1930`.
+async fn name_of(desk: &Desk, export: &str, language: Language, showtime: &Showtime) -> String {
+    let (what, info) = (export_text(export, "file", language), &showtime.info);
     let named = desk.on_the_bill(info.event).await.ok().and_then(|bill| {
         let at = zones::local(showtime.starts_at(), &zones::named(bill.zone(info.venue)))?;
         let title: String = bill.event.details.title.chars().take(TITLE_LEN_MAX).collect();

@@ -1,0 +1,87 @@
+### File names, column headers and fixed cell values of CSV and XLSX exports. Programs read these, so a released text never
+### changes, and a new column goes last. Pages must not use these keys.
+
+## Sales
+
+export-sales-file = Verkauf
+export-sales-day = Tag
+export-sales-allocation = Kontingent
+export-sales-price-band = Preisgruppe
+export-sales-seats = Plätze
+export-sales-gross = Einnahmen
+export-sales-refunded = Erstattet
+export-sales-currency = Währung
+export-sales-net = Saldo
+export-sales-order = Bestellung
+export-sales-general-sale = Freier Verkauf
+export-sales-kind-payment = Zahlung ohne Karten
+export-sales-kind-refund = Erstattung
+export-sales-kind-refund-pending = Erstattung läuft
+
+## Guest list
+
+export-guests-file = Gästeliste
+export-guests-name = Name
+export-guests-email = E-Mail
+export-guests-seats = Plätze
+export-guests-people = Personen
+export-guests-order = Bestellung
+export-guests-last-name = Nachname
+export-guests-wheelchair-spaces = Rollstuhlplätze
+
+## Figures
+
+export-figures-file = Kennzahlen
+export-figures-show = Vorstellung
+export-figures-day = Tag
+export-figures-time = Uhrzeit
+export-figures-queued = Eingereiht
+export-figures-called = Aufgerufen
+export-figures-entered = Platzwahl begonnen
+export-figures-chose = Plätze gewählt
+export-figures-ordered = Bestellt
+export-figures-paid = Bezahlt
+export-figures-lost-queued = Warteschlange verlassen
+export-figures-lost-called = Aufruf nicht genutzt
+export-figures-lost-entered = Bei der Platzwahl gegangen
+export-figures-lost-chose = Warenkorb nicht bestellt
+export-figures-lost-ordered = Zahlung nicht abgeschlossen
+export-figures-in-progress = Noch wartend oder beim Kauf
+export-figures-paid-without-queue = Ohne Warteschlange bezahlt
+export-figures-seats-on-sale = Plätze im Verkauf
+export-figures-seats-sold = Verkaufte Plätze
+export-figures-sold-within-0 = Verkauft in den ersten 10 Minuten
+export-figures-sold-within-1 = Verkauft in der ersten Stunde
+export-figures-sold-within-2 = Verkauft in den ersten 24 Stunden
+export-figures-minutes-until-25 = Zeit, bis ein Viertel verkauft war (Minuten)
+export-figures-minutes-until-50 = Zeit, bis die Hälfte verkauft war (Minuten)
+export-figures-minutes-until-90 = Zeit, bis 90 % verkauft waren (Minuten)
+export-figures-minutes-until-100 = Zeit, bis alles verkauft war (Minuten)
+export-figures-gross = Einnahmen
+export-figures-refunded = Erstattet
+export-figures-net = Saldo
+export-figures-currency = Währung
+
+## Ledger
+
+export-ledger-file = Journal
+export-ledger-day = Tag
+export-ledger-time = Uhrzeit
+export-ledger-method = Zahlungsart
+export-ledger-kind = Vorgang
+export-ledger-paid = Bezahlt
+export-ledger-refunded = Erstattet
+export-ledger-withdrawn = Zurückgeholt
+export-ledger-net = Saldo
+export-ledger-currency = Währung
+export-ledger-order = Bestellung
+export-ledger-show = Vorstellung
+export-ledger-reference = Referenz
+export-ledger-id = Kennung
+export-ledger-kind-payment = Zahlung
+export-ledger-kind-refund = Erstattung
+export-ledger-kind-bounce = Erstattung kam zurück
+export-ledger-kind-outsideRefund = Erstattung beim Zahlungsdienst
+export-ledger-kind-dispute = Rückbuchung
+export-ledger-kind-disputeWon = Rückbuchung aufgehoben
+export-ledger-kind-offset = Zählt als erstattet

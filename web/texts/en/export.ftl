@@ -1,0 +1,87 @@
+### File names, column headers and fixed cell values of CSV and XLSX exports. Programs read these, so a released text never
+### changes, and a new column goes last. Pages must not use these keys.
+
+## Sales
+
+export-sales-file = Sales
+export-sales-day = Day
+export-sales-allocation = Allocation
+export-sales-price-band = Price band
+export-sales-seats = Seats
+export-sales-gross = Gross sales
+export-sales-refunded = Refunded
+export-sales-currency = Currency
+export-sales-net = Net sales
+export-sales-order = Order
+export-sales-general-sale = General sale
+export-sales-kind-payment = Payment without tickets
+export-sales-kind-refund = Refund
+export-sales-kind-refund-pending = Refund pending
+
+## Guest list
+
+export-guests-file = Guest list
+export-guests-name = Name
+export-guests-email = Email
+export-guests-seats = Seats
+export-guests-people = People
+export-guests-order = Order
+export-guests-last-name = Last name
+export-guests-wheelchair-spaces = Wheelchair spaces
+
+## Figures
+
+export-figures-file = Figures
+export-figures-show = Show
+export-figures-day = Day
+export-figures-time = Time
+export-figures-queued = Joined the queue
+export-figures-called = Got their turn
+export-figures-entered = Started booking
+export-figures-chose = Chose seats
+export-figures-ordered = Placed an order
+export-figures-paid = Paid
+export-figures-lost-queued = Left the queue
+export-figures-lost-called = Missed their turn
+export-figures-lost-entered = Left while choosing
+export-figures-lost-chose = Abandoned their basket
+export-figures-lost-ordered = Did not complete payment
+export-figures-in-progress = Still waiting or booking
+export-figures-paid-without-queue = Paid without queueing
+export-figures-seats-on-sale = Seats on sale
+export-figures-seats-sold = Seats sold
+export-figures-sold-within-0 = Sold in the first 10 minutes
+export-figures-sold-within-1 = Sold in the first hour
+export-figures-sold-within-2 = Sold in the first 24 hours
+export-figures-minutes-until-25 = Time to sell a quarter (minutes)
+export-figures-minutes-until-50 = Time to sell half (minutes)
+export-figures-minutes-until-90 = Time to sell 90% (minutes)
+export-figures-minutes-until-100 = Time to sell out (minutes)
+export-figures-gross = Gross sales
+export-figures-refunded = Refunded
+export-figures-net = Net sales
+export-figures-currency = Currency
+
+## Ledger
+
+export-ledger-file = Ledger
+export-ledger-day = Day
+export-ledger-time = Time
+export-ledger-method = Way of payment
+export-ledger-kind = What
+export-ledger-paid = Paid
+export-ledger-refunded = Refunded
+export-ledger-withdrawn = Taken back
+export-ledger-net = Balance
+export-ledger-currency = Currency
+export-ledger-order = Order
+export-ledger-show = Show
+export-ledger-reference = Reference
+export-ledger-id = Id
+export-ledger-kind-payment = Payment
+export-ledger-kind-refund = Refund
+export-ledger-kind-bounce = Refund came back
+export-ledger-kind-outsideRefund = Refund at the provider
+export-ledger-kind-dispute = Dispute
+export-ledger-kind-disputeWon = Dispute won
+export-ledger-kind-offset = Counted as refunded
