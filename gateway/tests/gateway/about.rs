@@ -1,6 +1,6 @@
 //! What a show tells, and the short link to its tickets.
 
-use crate::amend::{A_WHILE, HOUSE, buyer, event_of, open_sale, world};
+use crate::amend::{A_WHILE, HOUSE, buyer, event_of, open_sale};
 use crate::support::browser::{Browser, ORIGIN, signed_in};
 use http::StatusCode;
 use serde_json::json;
@@ -8,7 +8,7 @@ use vestibule_picture::posters::{Motif, draw};
 
 #[tokio::test(start_paused = true)]
 async fn a_short_link_opens_the_tickets_anywhere_until_it_is_replaced() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let other = world.another_gateway().found_at(ORIGIN);
     let showtime = open_sale(&world).await;
     let mut laptop = buyer(&world, &showtime, &["Stalls-A-1"]).await;
@@ -47,7 +47,7 @@ async fn a_short_link_opens_the_tickets_anywhere_until_it_is_replaced() {
 
 #[tokio::test(start_paused = true)]
 async fn an_address_that_guesses_links_is_stopped_and_others_are_not() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let link = buyer(&world, &open_sale(&world).await, &["Stalls-A-1"]).await.page.link("/t/");
     let world = world.another_gateway().found_at(ORIGIN).limited(30_000, &[]);
     let open = async |path: &str, from: &str| world.plain("GET", path).from(from).send().await.status.as_u16();
@@ -62,7 +62,7 @@ async fn an_address_that_guesses_links_is_stopped_and_others_are_not() {
 
 #[tokio::test(start_paused = true)]
 async fn my_tickets_says_what_is_left_after_a_return() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let mut ann = buyer(&world, &open_sale(&world).await, &["Stalls-A-1", "Stalls-A-2", "Stalls-A-3"]).await;
     let refund = world.post(&format!("{}/refunds", ann.path)).token(&world.organizer().await).key("refund");
     refund.json(json!({"seats": ["Stalls-A-1"], "reason": "ill"})).send().await.expect(StatusCode::ACCEPTED);
@@ -71,7 +71,7 @@ async fn my_tickets_says_what_is_left_after_a_return() {
 
 #[tokio::test(start_paused = true)]
 async fn what_an_organiser_tells_reaches_buyers_as_text() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let other = world.another_gateway().found_at(ORIGIN);
     let showtime = open_sale(&world).await;
     let (event, page) =
@@ -135,7 +135,7 @@ async fn what_an_organiser_tells_reaches_buyers_as_text() {
 
 #[tokio::test(start_paused = true)]
 async fn a_picture_is_written_anew_and_served_by_every_gateway() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let other = world.another_gateway().found_at(ORIGIN);
     let (event, token) =
         (format!("/events/{}", event_of(&world, &open_sale(&world).await).await), world.organizer().await);
@@ -168,7 +168,7 @@ async fn a_picture_is_written_anew_and_served_by_every_gateway() {
 
 #[tokio::test(start_paused = true)]
 async fn a_show_that_is_sold_out_says_so_and_leads_on() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let (showtime, token) = (open_sale(&world).await, world.organizer().await);
     let rows = [("Stalls-A", 3), ("Stalls-B", 3), ("Circle-A", 4)];
     let seats: Vec<_> =

@@ -15,13 +15,6 @@ pub(crate) const HOUSE: &str = "Theatre Royal";
 /// Longer than any gateway keeps what can change.
 pub(crate) const A_WHILE: Duration = Duration::from_secs(20);
 
-pub(crate) fn world() -> World {
-    let world = World::new().found_at(ORIGIN);
-    world.cluster.raise();
-    world.cluster.follow_newest_rules();
-    world
-}
-
 pub(crate) async fn open_sale(world: &World) -> String {
     world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await
 }
@@ -83,7 +76,7 @@ impl PaymentProvider for Bank {
 
 #[tokio::test(start_paused = true)]
 async fn one_button_pays_everybody_back_and_everybody_reads_why() {
-    let world = world().another_gateway_through(Arc::new(Bank::default())).found_at(ORIGIN);
+    let world = World::new().found_at(ORIGIN).another_gateway_through(Arc::new(Bank::default())).found_at(ORIGIN);
     let other = world.another_gateway_without_payments().found_at(ORIGIN);
     let showtime = open_sale(&world).await;
     let (event, page) = (event_of(&world, &showtime).await, format!("/organiser/showtimes/{showtime}/change"));
@@ -137,7 +130,7 @@ async fn one_button_pays_everybody_back_and_everybody_reads_why() {
 
 #[tokio::test(start_paused = true)]
 async fn holds_orders_refunds_and_books_keep_their_prices_on_every_gateway() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let other = world.another_gateway();
     let (showtime, token) = (open_sale(&world).await, world.organizer().await);
     let (ann, early) = hold(&other, &showtime, &["Stalls-A-1", "Stalls-A-2", "Stalls-A-3"]).await;
@@ -180,7 +173,7 @@ async fn holds_orders_refunds_and_books_keep_their_prices_on_every_gateway() {
 
 #[tokio::test(start_paused = true)]
 async fn who_keeps_the_ticket_for_the_new_date_keeps_it() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let other = world.another_gateway().found_at(ORIGIN);
     let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "closesAt": "2026-12-24T17:30:00Z"});
     let (showtime, token) = (world.showtime(sale).await, world.organizer().await);
@@ -234,7 +227,7 @@ async fn who_keeps_the_ticket_for_the_new_date_keeps_it() {
 
 #[tokio::test(start_paused = true)]
 async fn buyers_of_a_sale_that_was_replaced_move_along_and_are_refunded() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let (old, token) = (open_sale(&world).await, world.organizer().await);
     let mut ann = buyer(&world, &old, &["Stalls-A-1"]).await;
     let tickets = ann.path.clone();

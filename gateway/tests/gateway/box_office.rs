@@ -9,12 +9,6 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-fn world() -> World {
-    let world = World::new().found_at(ORIGIN);
-    world.cluster.raise();
-    world
-}
-
 /// A sale without a line, open at once.
 fn on_sale() -> Value {
     json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})
@@ -52,7 +46,7 @@ async fn find(world: &World, token: &str, query: &str) -> (Vec<String>, Value) {
 
 #[tokio::test(start_paused = true)]
 async fn an_order_is_found_by_what_people_say_on_the_phone() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let other = world.showtime(on_sale()).await;
     let ann = buy(&world, &showtime, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]}), "Ann.Byrne@example.org").await;
@@ -103,7 +97,7 @@ async fn an_order_is_found_by_what_people_say_on_the_phone() {
 
 #[tokio::test(start_paused = true)]
 async fn pages_of_orders_have_each_of_them_once() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let mut house = support::venue();
     house["areas"][0]["capacity"] = 2_000.into();
     // Showtimes alternate between groups: these two are in different ones.
@@ -133,7 +127,7 @@ async fn pages_of_orders_have_each_of_them_once() {
 
 #[tokio::test(start_paused = true)]
 async fn the_box_office_gives_a_seat_back_changes_the_address_and_makes_a_link() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let id = buy(&world, &showtime, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]}), "\"<b>ann\"@example.org").await;
     let mut office = signed_in(&world, "Theatre Royal").await;
@@ -203,7 +197,7 @@ async fn the_box_office_gives_a_seat_back_changes_the_address_and_makes_a_link()
 
 #[tokio::test(start_paused = true)]
 async fn several_orders_are_given_back_at_once_and_each_answers_for_itself() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let mut ids = Vec::new();
     for number in 1..=3 {
@@ -253,7 +247,7 @@ async fn file(world: &World, token: &str, path: &str) -> Vec<u8> {
 
 #[tokio::test(start_paused = true)]
 async fn what_was_sold_is_told_by_category_day_and_channel() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let mut house = support::venue();
     house["timeZone"] = "Australia/Sydney".into();
     let showtime = world.showtime_in(house, on_sale()).await;
@@ -307,7 +301,7 @@ async fn what_was_sold_is_told_by_category_day_and_channel() {
 
 #[tokio::test(start_paused = true)]
 async fn files_say_what_the_page_says_in_the_language_of_the_house() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let own = world.organizer().await;
     let id = buy(&world, &showtime, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]}), "ann@example.org").await;
@@ -333,7 +327,7 @@ async fn files_say_what_the_page_says_in_the_language_of_the_house() {
 
 #[tokio::test(start_paused = true)]
 async fn an_order_has_the_name_of_whoever_buys() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let own = world.organizer().await;
     let order = async |seat: &str, name: &str| {
@@ -400,7 +394,7 @@ async fn an_order_has_the_name_of_whoever_buys() {
 
 #[tokio::test(start_paused = true)]
 async fn the_address_of_a_form_leads_back_to_its_page() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let id = buy(&world, &showtime, json!({"seats": ["Stalls-A-1"]}), "ann@example.org").await;
     let mut office = signed_in(&world, "Theatre Royal").await;
@@ -423,7 +417,7 @@ async fn the_address_of_a_form_leads_back_to_its_page() {
 
 #[tokio::test(start_paused = true)]
 async fn seats_are_kept_back_in_words() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let mut office = signed_in(&world, "Theatre Royal").await;
     let path = format!("/organiser/showtimes/{showtime}/seats");
@@ -461,8 +455,7 @@ async fn seats_are_kept_back_in_words() {
 
 #[tokio::test(start_paused = true)]
 async fn seats_put_on_sale_by_a_slip_are_kept_back_again() {
-    let world = world();
-    world.cluster.follow_newest_rules();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let mut office = signed_in(&world, "Theatre Royal").await;
     let path = format!("/organiser/showtimes/{showtime}/seats");
@@ -493,8 +486,7 @@ async fn seats_put_on_sale_by_a_slip_are_kept_back_again() {
 
 #[tokio::test(start_paused = true)]
 async fn guests_with_one_address_buy_no_more_than_one_person() {
-    let world = world();
-    world.cluster.follow_newest_rules();
+    let world = World::new().found_at(ORIGIN);
     let mut sale = on_sale();
     (sale["maxSeatsPerBuyer"], sale["limitByAddress"]) = (json!(2), json!(true));
     let showtime = world.showtime(sale).await;
@@ -526,7 +518,7 @@ async fn guests_with_one_address_buy_no_more_than_one_person() {
 /// Ten times the size of a theatre: nothing is left out, and each page shows where the next one begins.
 #[tokio::test(start_paused = true)]
 async fn a_large_house_is_told_whole() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     world.cluster.audits.store(false, std::sync::atomic::Ordering::SeqCst);
     let mut house = support::venue();
     house["areas"][0]["capacity"] = 12_000.into();

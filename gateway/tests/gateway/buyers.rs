@@ -254,7 +254,6 @@ async fn a_hold_is_changed_without_losing_the_rest() {
 #[tokio::test(start_paused = true)]
 async fn what_is_not_yours_looks_like_what_never_was() {
     let world = World::new();
-    world.cluster.raise();
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
     let (ann, bob, rival) =
         (world.guest().await, world.guest().await, world.gateway.organizer_token("Globe").await.unwrap().token);
@@ -482,7 +481,6 @@ async fn what_costs_nothing_is_ordered_without_a_card() {
 #[tokio::test(start_paused = true)]
 async fn a_line_tells_who_is_really_ahead_and_goes_on_after_it_was_closed() {
     let world = World::new();
-    world.cluster.name_history(1);
     let sale = json!({"method": "draw", "opensAt": "2026-11-21T09:00:00Z", "admission": {"maxActive": 1}});
     let showtime = world.showtime(sale).await;
     let entries = format!("/showtimes/{showtime}/queue/entries");
@@ -581,8 +579,6 @@ fn read_code(code: &str) -> (u8, Vec<u8>, Vec<u8>) {
 async fn whoever_has_paid_gets_a_pass_for_each_place() {
     let world = World::new();
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
-    // Refunded places are remembered from level 2 on.
-    world.cluster.name_history(1);
     let (ann, bob) = (world.guest().await, world.guest().await);
     let holds = format!("/showtimes/{showtime}/holds");
     let body = json!({"seats": ["Stalls-A-1", "Circle-A-4"]});

@@ -19,24 +19,17 @@ async fn titles(world: &World, search: &str) -> Vec<String> {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_search_for_more_than_anybody_types_is_refused_and_says_why() {
+async fn long_searches_are_accepted() {
     let world = World::new();
     announce(&world, "Aida").await;
-    let long = "e+".repeat(20_000) + "zzz";
-    for (field, text, why) in [
-        ("q", long.clone(), "q has 40003 characters, and a search takes 200 at most"),
-        ("q", "e+".repeat(21), "q has 21 words, and a search takes 20 at most"),
-        ("city", long.clone(), "city has 40003 characters, and a search takes 200 at most"),
-        ("category", long, "category has 40003 characters, and a search takes 200 at most"),
-    ] {
-        let refused = world.get(&format!("/events?{field}={text}")).send().await;
-        let refused = refused.expect_problem(400, "malformed_request");
-        assert_eq!((&refused["field"], &refused["detail"]), (&json!(field), &json!(why)));
-        let page = world.get(&format!("/?{field}={text}")).header("accept", "text/html").send().await;
-        assert_eq!(page.status, StatusCode::BAD_REQUEST);
+    let longest = "a+".repeat(497) + "aid%C3%A0";
+    assert_eq!(titles(&world, &format!("?q={longest}")).await, ["Aida"]);
+    for field in ["q", "city", "category"] {
+        let query = format!("?{field}={}", "a+".repeat(20_000));
+        assert_eq!(titles(&world, &query).await, [""; 0], "{field}");
+        let page = world.get(&format!("/{query}")).header("accept", "text/html").send().await;
+        assert_eq!(page.status, StatusCode::OK, "{field}");
     }
-    let most = "a+".repeat(19) + "aid%C3%A0";
-    assert_eq!(titles(&world, &format!("?q={most}")).await, ["Aida"]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -103,7 +96,6 @@ async fn without_the_directory_the_old_copy_is_shown_with_its_age() {
 #[tokio::test(start_paused = true)]
 async fn shows_are_found_by_the_day_and_name_of_their_venue_and_the_next_comes_first() {
     let world = World::new();
-    world.cluster.raise();
     let token = world.organizer().await;
     let post = async |path: &str, body| world.post(path).token(&token).json(body).send().await;
     let mut house = support::venue();

@@ -17,8 +17,6 @@ struct Sale {
 impl Sale {
     async fn new() -> Self {
         let world = World::new().found_at(ORIGIN);
-        world.cluster.name_history(1);
-        world.cluster.follow_newest_rules();
         let path = format!("/showtimes/{}", world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await);
         Self { world, aside: format!("{path}/checkout"), path }
     }

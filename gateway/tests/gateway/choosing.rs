@@ -19,7 +19,6 @@ impl Sale {
 
     async fn with(rows: &[&str], mut sale: Value) -> Self {
         let world = World::new().found_at(ORIGIN);
-        world.cluster.name_history(1);
         let zone = |name: &str| {
             let rows = rows.iter().zip(0..).filter_map(|(text, depth)| {
                 let (row, marks) = text.strip_prefix(name)?.trim().split_once(": ")?;
@@ -40,9 +39,8 @@ impl Sale {
         let zones: Vec<Value> = ["Stalls", "Circle"].into_iter().filter_map(zone).collect();
         let categories = json!([{"name": "Stalls"}, {"name": "Circle"}]);
         let plan = json!({"name": "Hall", "categories": categories, "zones": zones, "size": {"width": 9, "height": 9}});
-        match sale["method"] {
-            Value::Null => sale["method"] = json!("passthrough"),
-            _ => world.cluster.follow_newest_rules(),
+        if sale["method"].is_null() {
+            sale["method"] = json!("passthrough");
         }
         sale["opensAt"] = json!("2026-11-20T09:00:00Z");
         let venue = json!({"name": "Theatre Royal", "city": "London", "country": "GB", "plan": plan});
@@ -314,7 +312,6 @@ async fn the_limit_is_said_with_its_reason() {
 #[tokio::test(start_paused = true)]
 async fn seats_have_their_prices_and_are_listed_by_number_and_the_clock_is_explained() {
     let world = World::new().found_at(ORIGIN);
-    world.cluster.name_history(1);
     let list = "Section;Row;Seat;Category\nStalls;A;11, 9;Circle\nStalls;A;7, 5, 3, 1;Stalls\n";
     let sale = listed(world, list).await;
     let page = sale.buyer().await.page;

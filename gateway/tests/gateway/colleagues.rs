@@ -10,14 +10,7 @@ use std::time::Duration;
 const HOUSE: &str = "Theatre Royal";
 
 /// A cluster on the newest level.
-pub(crate) fn world() -> World {
-    let world = World::new().found_at(ORIGIN);
-    world.cluster.raise();
-    world.cluster.follow_newest_rules();
-    world
-}
-
-/// Makes a venue and an event, and returns the body of a showtime that sells at once.
+pub(crate) /// Makes a venue and an event, and returns the body of a showtime that sells at once.
 pub(crate) async fn planned(world: &World, token: &str) -> Value {
     let house = world.post("/venues").token(token).json(venue()).send().await.expect(StatusCode::CREATED);
     let event = world.post("/events").token(token).json(json!({"title": "Hamlet"})).send().await;
@@ -66,7 +59,7 @@ async fn buy(world: &World, showtime: &str, wanted: Value) -> String {
 
 #[tokio::test(start_paused = true)]
 async fn an_evening_is_on_sale_once() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let first = created(&world, &token, &body).await;
@@ -100,7 +93,7 @@ async fn an_evening_is_on_sale_once() {
 /// What the first sale has sold stays valid, and is sold to nobody else.
 #[tokio::test(start_paused = true)]
 async fn a_sale_that_replaces_another_leaves_its_buyers_their_seats() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let old = created(&world, &token, &body).await;
@@ -155,7 +148,7 @@ async fn a_sale_that_replaces_another_leaves_its_buyers_their_seats() {
 async fn a_replacement_is_finished_wherever_a_gateway_stopped() {
     let mut stopped = 0;
     for good in 0.. {
-        let world = world();
+        let world = World::new().found_at(ORIGIN);
         let token = world.organizer().await;
         let body = planned(&world, &token).await;
         let old = created(&world, &token, &body).await;
@@ -180,7 +173,7 @@ async fn a_replacement_is_finished_wherever_a_gateway_stopped() {
 
 #[tokio::test(start_paused = true)]
 async fn the_review_asks_which_show_takes_place() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let old = created(&world, &token, &body).await;
@@ -205,7 +198,7 @@ async fn the_review_asks_which_show_takes_place() {
 /// The planned opening passes while the review is open.
 #[tokio::test(start_paused = true)]
 async fn a_sale_does_not_open_at_once_unasked() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let sale = json!({"draft": true, "sale": {"opensAt": "2026-11-20T09:30:00Z", "method": "draw"}});
@@ -234,7 +227,7 @@ async fn a_sale_does_not_open_at_once_unasked() {
 
 #[tokio::test(start_paused = true)]
 async fn a_draw_that_a_program_opens_early_says_from_when_it_was_moved() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let sale = json!({"sale": {"opensAt": "2026-11-21T09:00:00Z", "method": "draw"}});
     let id = created(&world, &token, &with(&planned(&world, &token).await, sale)).await;
@@ -249,7 +242,7 @@ async fn a_draw_that_a_program_opens_early_says_from_when_it_was_moved() {
 /// Ann postpones the opening. Bob's page is older, and he changes something else.
 #[tokio::test(start_paused = true)]
 async fn an_old_page_does_not_bring_old_settings_back() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let sale = json!({"method": "fifo", "opensAt": "2026-11-21T09:00:00Z"});
     let showtime = world.showtime(sale).await;
     let (mut ann, mut bob) = (signed_in(&world, HOUSE).await, signed_in(&world, HOUSE).await);
@@ -302,7 +295,7 @@ async fn an_old_page_does_not_bring_old_settings_back() {
 
 #[tokio::test(start_paused = true)]
 async fn addresses_and_seats_kept_back_are_not_saved_over() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
     let order = buy(&world, &showtime, json!({"seats": ["Circle-A-1"]})).await;
     let (mut ann, mut bob) = (signed_in(&world, HOUSE).await, signed_in(&world, HOUSE).await);
@@ -337,7 +330,7 @@ async fn addresses_and_seats_kept_back_are_not_saved_over() {
 
 #[tokio::test(start_paused = true)]
 async fn a_block_over_another_is_asked_about_and_a_copy_keeps_both() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let id = created(&world, &token, &planned(&world, &token).await).await;
     let block = async |reason: &str| {
@@ -374,7 +367,7 @@ async fn a_block_over_another_is_asked_about_and_a_copy_keeps_both() {
 
 #[tokio::test(start_paused = true)]
 async fn an_area_shrinks_to_what_is_sold_and_stays_so_after_a_restart() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let id = created(&world, &token, &planned(&world, &token).await).await;
     let places = |quantity: u32| json!({"area": "Standing", "quantity": quantity});
@@ -409,7 +402,7 @@ async fn an_area_shrinks_to_what_is_sold_and_stays_so_after_a_restart() {
 
 #[tokio::test(start_paused = true)]
 async fn money_that_goes_back_stands_under_its_own_day() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let id = created(&world, &token, &planned(&world, &token).await).await;
     let order = buy(&world, &id, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
@@ -446,7 +439,7 @@ async fn money_that_goes_back_stands_under_its_own_day() {
 
 #[tokio::test(start_paused = true)]
 async fn a_second_plan_of_one_hall_does_not_sell_the_evening_again_unasked() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let old = created(&world, &token, &planned(&world, &token).await).await;
     let later = json!({"draft": true, "sale": {"opensAt": "2026-12-01T10:00:00Z", "method": "fifo"}});
@@ -460,7 +453,7 @@ async fn a_second_plan_of_one_hall_does_not_sell_the_evening_again_unasked() {
 
 #[tokio::test(start_paused = true)]
 async fn a_copy_of_a_replacement_has_all_places() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let old = created(&world, &token, &body).await;

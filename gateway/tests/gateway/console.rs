@@ -9,14 +9,6 @@ use std::time::Duration;
 
 const HOUSE: &str = "Theatre Royal";
 
-fn world() -> World {
-    let world = World::new().found_at(ORIGIN);
-    // Links for signing in need the newest level.
-    world.cluster.name_history(1);
-    world.cluster.raise();
-    world
-}
-
 async fn status(world: &World, showtime: &str) -> Value {
     let token = world.organizer().await;
     let answer = world.get(&format!("/showtimes/{showtime}/queue")).token(&token).send().await;
@@ -33,7 +25,7 @@ fn figure(browser: &Browser<'_>, name: &str) -> String {
 
 #[tokio::test(start_paused = true)]
 async fn who_was_let_in_when_is_counted_and_not_reckoned() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(json!({"method": "fifo", "admission": {"ratePerMinute": 600}})).await;
     let path = format!("/organiser/showtimes/{showtime}");
     let report = async || {
@@ -72,8 +64,7 @@ async fn who_was_let_in_when_is_counted_and_not_reckoned() {
 
 #[tokio::test(start_paused = true)]
 async fn a_sale_that_was_opened_by_hand_waits_for_its_time_again() {
-    let world = world();
-    world.cluster.follow_newest_rules();
+    let world = World::new().found_at(ORIGIN);
     let sale = json!({"method": "fifo", "opensAt": "2026-11-21T09:00:00Z"});
     let showtime = world.showtime(sale).await;
     let (path, of_buyers) = (format!("/organiser/showtimes/{showtime}"), format!("/showtimes/{showtime}"));
@@ -121,7 +112,7 @@ async fn a_sale_that_was_opened_by_hand_waits_for_its_time_again() {
 
 #[tokio::test(start_paused = true)]
 async fn a_sale_is_changed_on_a_page_as_by_json() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let sale = json!({
         "method": "fifo", "prequeueAt": "2026-11-21T08:30:00Z", "opensAt": "2026-11-21T09:00:00Z",
     });
@@ -189,7 +180,7 @@ async fn a_sale_is_changed_on_a_page_as_by_json() {
 
 #[tokio::test(start_paused = true)]
 async fn a_house_has_one_name_on_all_its_pages() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let mut venue = support::venue();
     venue["name"] = json!("Small Hall");
     let showtime = world.showtime_in(venue, json!({"method": "fifo"})).await;

@@ -53,7 +53,7 @@ async fn a_buyer_has_one_limit_for_all_tokens_and_addresses() {
 
 #[tokio::test(start_paused = true)]
 async fn each_house_and_each_api_key_has_a_limit() {
-    let world = World::newest().another_gateway_that(|gateway| gateway.with_house_limit(20));
+    let world = World::new().another_gateway_that(|gateway| gateway.with_house_limit(20));
     let mut office = signed_in(&world, HOUSE).await;
     world.pass(MINUTE).await;
     assert_eq!(served(&world, &world.organizer().await).await, 20);
@@ -69,7 +69,7 @@ async fn each_house_and_each_api_key_has_a_limit() {
 
 #[tokio::test(start_paused = true)]
 async fn thirty_sign_ins_of_a_network_may_fail_in_an_hour() {
-    let world = World::newest().limited(30_000, &[]);
+    let world = World::new().limited(30_000, &[]);
     let wrong = json!({"email": "ann@example.org", "password": "not her password at all"});
     let login = |from: String, number: u32| {
         let mut body = wrong.clone();

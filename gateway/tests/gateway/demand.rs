@@ -1,17 +1,11 @@
 //! How far buyers got, and how fast shows sold.
 
+use vestibule_engine::LEVEL_MAX;
 use crate::support::browser::{ORIGIN, signed_in};
 use crate::support::{World, eur};
 use http::StatusCode;
 use serde_json::{Value, json};
 use std::time::Duration;
-
-fn world() -> World {
-    let world = World::new().found_at(ORIGIN);
-    world.cluster.raise();
-    world.cluster.follow_newest_rules();
-    world
-}
 
 fn with_queue() -> Value {
     let admission = json!({"ratePerMinute": 600, "maxActive": 2, "claimSeconds": 30, "sessionSeconds": 120});
@@ -71,7 +65,7 @@ fn steps(figures: &Value) -> Vec<String> {
 
 #[tokio::test(start_paused = true)]
 async fn every_place_in_the_queue_is_counted_once_where_it_ended() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(with_queue()).await;
     let seat = |seat: &str| json!({"seats": [seat]});
     let (access, _, admission) = world.admitted(&showtime).await;
@@ -115,7 +109,7 @@ async fn every_place_in_the_queue_is_counted_once_where_it_ended() {
 
 #[tokio::test(start_paused = true)]
 async fn who_missed_a_call_and_came_back_has_not_given_up() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(with_queue()).await;
     let (guest, _) = join(&world, &showtime).await;
     wait(&world, 60).await;
@@ -128,20 +122,19 @@ async fn who_missed_a_call_and_came_back_has_not_given_up() {
 
 #[tokio::test(start_paused = true)]
 async fn choices_that_were_not_recorded_are_not_made_up() {
-    let world = World::new();
+    let world = World::at_level(2);
     let showtime = world.showtime(with_queue()).await;
     let (access, _, admission) = world.admitted(&showtime).await;
     let held = hold(&world, &showtime, &admission, json!({"seats": ["Stalls-B-1"]})).await;
     pay(&world, &access, &order(&world, &access, &held).await).await;
-    world.cluster.raise();
-    world.cluster.follow_newest_rules();
+    world.cluster.raise_to(LEVEL_MAX);
     let steps = steps(&figures(&world, &showtime).await);
     assert_eq!(steps, ["queued 1 0 0", "called 1 0 0", "entered 1 0 0", "ordered 1 0 0", "paid 1 0 0"]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn shows_are_compared_by_how_fast_they_sold() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let sale = json!({"method": "passthrough"});
     let (fast, slow) = (world.showtime(sale.clone()).await, world.showtime(sale).await);
     let token = world.organizer().await;

@@ -7,12 +7,6 @@ use serde_json::{Value, json};
 
 const HOUSE: &str = "Theatre Royal";
 
-fn world() -> World {
-    let world = World::new().found_at(ORIGIN);
-    world.cluster.name_history(1);
-    world
-}
-
 /// Makes a draft, and returns its id.
 async fn draft(world: &World, token: &str, body: Value) -> String {
     let made = world.post("/showtimes").token(token).json(body).send().await.expect(StatusCode::CREATED);
@@ -37,7 +31,7 @@ async fn planned(world: &World, token: &str) -> Value {
 
 #[tokio::test(start_paused = true)]
 async fn a_draft_is_there_for_its_own_house_alone() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let other = world.gateway.organizer_token("Opera").await.unwrap().token;
     let guest = world.guest().await;
@@ -77,7 +71,7 @@ async fn a_draft_is_there_for_its_own_house_alone() {
 
 #[tokio::test(start_paused = true)]
 async fn what_is_missing_is_named_with_its_field() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let id = draft(&world, &token, json!({"draft": true})).await;
     let (path, publish) = (format!("/showtimes/{id}"), format!("/showtimes/{id}/publish"));
@@ -114,7 +108,7 @@ async fn what_is_missing_is_named_with_its_field() {
 
 #[tokio::test(start_paused = true)]
 async fn several_dates_go_on_sale_together_and_once() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let event = format!("/events/{}", body["eventId"].as_str().unwrap());
@@ -155,7 +149,7 @@ async fn several_dates_go_on_sale_together_and_once() {
 
 #[tokio::test(start_paused = true)]
 async fn a_draft_can_be_given_up() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let id = draft(&world, &token, json!({"draft": true})).await;
     let path = format!("/showtimes/{id}");
@@ -167,7 +161,7 @@ async fn a_draft_can_be_given_up() {
 /// The end of the sale is relative to the first date, whichever was typed first.
 #[tokio::test(start_paused = true)]
 async fn an_earlier_evening_ends_its_sale_earlier() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let id = draft(&world, &token, body).await;
@@ -183,7 +177,7 @@ async fn an_earlier_evening_ends_its_sale_earlier() {
 /// If a draw opens later, it waits for a later round, also if the opening is changed on a page.
 #[tokio::test(start_paused = true)]
 async fn a_round_of_drand_follows_the_opening_on_the_pages() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let mut body = planned(&world, &token).await;
     body["sale"] = json!({"method": "draw", "opensAt": "2026-12-01T10:00:00Z", "beacon": {"source": "drand"}});
@@ -203,7 +197,7 @@ async fn a_round_of_drand_follows_the_opening_on_the_pages() {
 /// "Sell 1,204 seats on Friday at ten, six a person", without scripts.
 #[tokio::test(start_paused = true)]
 async fn a_house_in_rows_goes_on_sale_step_by_step() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     world.organizer().await;
     let mut ann = signed_in(&world, HOUSE).await;
     ann.open("/organiser/new").await.expect(200, "planner");
@@ -285,7 +279,7 @@ async fn a_house_in_rows_goes_on_sale_step_by_step() {
 /// A file with an error is drawn with the error marked, and no venue is made.
 #[tokio::test(start_paused = true)]
 async fn a_file_is_read_and_its_problems_are_shown() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let id = draft(&world, &token, json!({"draft": true})).await;
     let path = format!("/organiser/drafts/{id}/house");
@@ -336,7 +330,7 @@ async fn accessible_draft(world: &World, token: &str) -> (String, Value) {
 async fn all_that_was_planned_is_there_wherever_a_gateway_stopped() {
     let mut stopped = 0;
     for good in 0.. {
-        let world = world();
+        let world = World::new().found_at(ORIGIN);
         let token = world.organizer().await;
         let (id, event) = accessible_draft(&world, &token).await;
         let publish = format!("/showtimes/{id}/publish");
@@ -362,7 +356,7 @@ async fn all_that_was_planned_is_there_wherever_a_gateway_stopped() {
 
 #[tokio::test(start_paused = true)]
 async fn whoever_saves_second_is_told_what_the_first_changed() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let id = draft(&world, &token, body).await;
@@ -411,7 +405,7 @@ async fn whoever_saves_second_is_told_what_the_first_changed() {
 
 #[tokio::test(start_paused = true)]
 async fn prices_are_in_the_money_of_the_house() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let mut ids = Vec::new();
     for _ in 0..2 {
@@ -438,7 +432,7 @@ async fn prices_are_in_the_money_of_the_house() {
 
 #[tokio::test(start_paused = true)]
 async fn whoever_adds_something_learns_that_memory_is_short() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let short = || *world.cluster.fault.lock() = Some((0, Fault::ShortOfMemory));
     short();
@@ -457,7 +451,7 @@ async fn whoever_adds_something_learns_that_memory_is_short() {
 
 #[tokio::test(start_paused = true)]
 async fn long_lists_come_in_pages() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     for _ in 0..3 {
         world.post("/venues").token(&token).json(venue()).send().await.expect(StatusCode::CREATED);
@@ -476,16 +470,17 @@ async fn long_lists_come_in_pages() {
         let second = second.expect(StatusCode::OK);
         assert_eq!([ids(&first), ids(&second)].concat(), ids(&all));
         assert_eq!(second["nextCursor"], Value::Null);
-        for bad in ["?limit=0", "?limit=1001", "?limit=two", "?cursor=soon"] {
-            page(bad).await.expect_problem(400, "malformed_request");
+        for ignored in ["?limit=0", "?limit=5000", "?limit=-1", "?limit=two"] {
+            assert_eq!(page(ignored).await.expect(StatusCode::OK), all, "{ignored}");
         }
+        page("?cursor=soon").await.expect_problem(400, "malformed_request");
     }
 }
 
 /// The clocks go back from two to one in the night of 31 October 2027.
 #[tokio::test(start_paused = true)]
 async fn a_time_that_comes_twice_is_asked_for() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let mut house = venue();
     house["timeZone"] = json!("Europe/London");
@@ -510,8 +505,7 @@ async fn a_time_that_comes_twice_is_asked_for() {
 
 #[tokio::test(start_paused = true)]
 async fn a_list_is_asked_about_and_a_corrected_one_brings_its_prices() {
-    let world = world();
-    world.cluster.raise();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let id = draft(&world, &token, json!({"draft": true})).await;
     let send = async |fields: &[(&str, &str)]| {
@@ -539,7 +533,7 @@ async fn a_list_is_asked_about_and_a_corrected_one_brings_its_prices() {
 
 #[tokio::test(start_paused = true)]
 async fn members_of_a_plan_that_speak_of_seats_are_read_or_asked_about() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let mut plan = venue()["plan"].clone();
     for (seat, member) in ["wheelchair", "blocked", "pew"].into_iter().enumerate() {

@@ -90,8 +90,6 @@ async fn joined<'a>(world: &'a World, showtime: &str) -> Browser<'a> {
 #[tokio::test(start_paused = true)]
 async fn who_comes_too_late_for_the_draw_is_told_so() {
     let world = World::new().found_at(ORIGIN);
-    // On the newest level, fixing the entrants is an event.
-    world.cluster.name_history(1);
     let sale = json!({
         "method": "draw", "prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2026-11-20T09:01:00Z",
         "beacon": {"source": "https://beacon.example/rounds", "round": 71},

@@ -13,16 +13,9 @@ use vestibule_gateway::{Right, Who, rights};
 
 const HOUSE: &str = "Theatre Royal";
 
-fn world() -> World {
-    let world = World::new().found_at(ORIGIN);
-    // Links for signing in need the newest level.
-    world.cluster.name_history(1);
-    world
-}
-
 #[tokio::test(start_paused = true)]
 async fn a_link_signs_in_once() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     world.showtime(json!({"method": "passthrough"})).await;
     let mut browser = Browser::new(&world);
     browser.open("/organiser").await.expect(401, "no_sign_in");
@@ -53,7 +46,7 @@ async fn a_link_signs_in_once() {
 
 #[tokio::test(start_paused = true)]
 async fn whoever_works_stays_signed_in_for_a_day() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let (mut busy, mut idle) = (signed_in(&world, HOUSE).await, signed_in(&world, HOUSE).await);
     for _ in 0..47 {
         world.pass(Duration::from_secs(30 * 60)).await;
@@ -66,7 +59,7 @@ async fn whoever_works_stays_signed_in_for_a_day() {
 
 #[tokio::test(start_paused = true)]
 async fn a_line_that_waits_for_its_randomness_says_why_it_does_not_open() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world
         .showtime(json!({
             "method": "draw", "prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2026-11-20T09:01:00Z",
@@ -83,7 +76,7 @@ async fn a_line_that_waits_for_its_randomness_says_why_it_does_not_open() {
 
 #[tokio::test(start_paused = true)]
 async fn a_line_that_is_opened_before_its_time_is_open_to_buyers() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let sale = json!({"method": "fifo", "prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2026-11-21T09:00:00Z"});
     let showtime = world.showtime(sale).await;
     world.pass(Duration::from_secs(1)).await;
@@ -101,7 +94,7 @@ async fn a_line_that_is_opened_before_its_time_is_open_to_buyers() {
 
 #[tokio::test(start_paused = true)]
 async fn what_is_done_to_a_line_can_be_undone() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(json!({"method": "fifo"})).await;
     let status = async || world.get(&format!("/showtimes/{showtime}/queue")).send().await.expect(StatusCode::OK);
     let mut ann = signed_in(&world, HOUSE).await;

@@ -112,7 +112,6 @@ async fn codes_are_made_by_the_house_and_end() {
 #[tokio::test(start_paused = true)]
 async fn a_link_with_a_code_opens_its_seats_on_the_page() {
     let world = World::new().found_at(ORIGIN);
-    world.cluster.name_history(1);
     let (token, showtime) = with_press(&world, no_line()).await;
     let path = format!("/showtimes/{showtime}");
     let mut ann = Browser::new(&world);
@@ -167,7 +166,6 @@ fn accessible_venue() -> Value {
 #[tokio::test(start_paused = true)]
 async fn places_for_wheelchairs_ask_for_a_need_until_a_day_before() {
     let world = World::new();
-    world.cluster.name_history(1);
     let showtime = world.showtime_in(accessible_venue(), no_line()).await;
     let (path, holds) = (format!("/showtimes/{showtime}"), format!("/showtimes/{showtime}/holds"));
     let token = world.organizer().await;
@@ -245,7 +243,6 @@ async fn a_sale_begins_without_them_while_the_cluster_is_upgraded() {
 #[tokio::test(start_paused = true)]
 async fn the_page_asks_for_the_need_in_plain_words() {
     let world = World::new().found_at(ORIGIN);
-    world.cluster.name_history(1);
     let showtime = world.showtime_in(accessible_venue(), no_line()).await;
     let path = format!("/showtimes/{showtime}");
     let mut ann = Browser::new(&world);

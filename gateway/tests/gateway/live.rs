@@ -1,5 +1,6 @@
 //! Live streams through real sockets: what they send, how clients reconnect, and how streams end.
 
+use crate::support::HISTORY;
 use crate::support;
 use crate::support::World;
 use base64::Engine;
@@ -22,7 +23,6 @@ use vestibule_gateway::{GatewayConfig, serve};
 const COMPACT: &str = "application/vnd.vestibule.seats.compact+json";
 /// A limit for waits that would otherwise never end.
 const FOR_EVER: Duration = Duration::from_secs(60);
-const HISTORY: u64 = 0x9f2c;
 
 struct Served {
     world: World,
@@ -34,7 +34,6 @@ struct Served {
 
 async fn served(config: GatewayConfig) -> Served {
     let world = World::with(config);
-    world.cluster.name_history(HISTORY);
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
@@ -376,7 +375,6 @@ impl axum::serve::Listener for Pipes {
 #[tokio::test(start_paused = true)]
 async fn who_does_not_keep_up_is_cut_off_and_told_why() {
     let world = World::new();
-    world.cluster.name_history(HISTORY);
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
     let (pipes, listener) = mpsc::unbounded_channel();
     let serving = tokio::spawn(serve(Pipes(listener), world.gateway.clone(), std::future::pending()));

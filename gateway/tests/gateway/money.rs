@@ -1,4 +1,5 @@
 //! Refunds, and payments whose outcome was not recorded.
+use vestibule_engine::LEVEL_MAX;
 use crate::support;
 use crate::support::{World, eur};
 use futures::future::BoxFuture;
@@ -83,9 +84,7 @@ struct Till {
 
 impl Till {
     async fn new(bank: &Arc<Bank>) -> Self {
-        let world = World::new();
-        world.cluster.name_history(1);
-        Self::of(world, bank).await
+        Self::of(World::new(), bank).await
     }
 
     async fn of(world: World, bank: &Arc<Bank>) -> Self {
@@ -271,14 +270,14 @@ async fn what_the_provider_does_not_give_back_stays_due() {
 #[tokio::test(start_paused = true)]
 async fn what_a_cluster_of_two_versions_owes_goes_back_once_it_is_upgraded() {
     let bank = Arc::new(Bank::default());
-    let till = Till::of(World::new(), &bank).await;
+    let till = Till::of(World::at_level(1), &bank).await;
     let order = till.bought(json!({"seats": ["Stalls-A-1"]})).await;
     till.refund(&order, json!({"reason": "ill"})).await.expect(StatusCode::ACCEPTED);
     for _ in 0..10 {
         till.world.pass(Duration::from_secs(1)).await;
     }
     assert_eq!(till.see(&order).await["state"], "refundDue");
-    till.world.cluster.name_history(1);
+    till.world.cluster.raise_to(LEVEL_MAX);
     till.until(&order, |order| order["state"] == "refunded").await;
     assert_eq!(bank.kept(), 0);
 }
@@ -286,7 +285,7 @@ async fn what_a_cluster_of_two_versions_owes_goes_back_once_it_is_upgraded() {
 #[tokio::test(start_paused = true)]
 async fn a_buyer_whose_charge_takes_longer_than_a_request_reads_not_to_pay_again() {
     let bank = Arc::new(Bank::default());
-    let Till { world, showtime, .. } = Till::of(World::newest(), &bank).await;
+    let Till { world, showtime, .. } = Till::of(World::new(), &bank).await;
     let (world, path) = (world.found_at(support::browser::ORIGIN), format!("/showtimes/{showtime}"));
     let mut ann = support::browser::Browser::new(&world);
     ann.open(&path).await;
@@ -299,10 +298,9 @@ async fn a_buyer_whose_charge_takes_longer_than_a_request_reads_not_to_pay_again
 
 #[tokio::test(start_paused = true)]
 async fn a_charge_that_takes_longer_than_a_request_is_told_as_unknown_and_recorded() {
-    for is_newest in [false, true] {
+    for level in [2, LEVEL_MAX] {
         let bank = Arc::new(Bank::default());
-        let till = if is_newest { Till::of(World::newest(), &bank).await } else { Till::new(&bank).await };
-        till.world.cluster.checks_levels.store(true, Ordering::SeqCst);
+        let till = Till::of(World::at_level(level), &bank).await;
         let order = till.order(json!({"seats": ["Stalls-A-1"]})).await;
         bank.seconds.store(25, Ordering::SeqCst);
         let asked_at = tokio::time::Instant::now();

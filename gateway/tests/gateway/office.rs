@@ -5,13 +5,6 @@ use crate::support::{World, eur, venue};
 use http::StatusCode;
 use serde_json::{Value, json};
 
-fn world() -> World {
-    let world = World::new().found_at(ORIGIN);
-    world.cluster.raise();
-    world.cluster.follow_newest_rules();
-    world
-}
-
 fn on_sale() -> Value {
     json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})
 }
@@ -36,7 +29,7 @@ fn assert_in_order(html: &str, texts: &[&str]) {
 
 #[tokio::test(start_paused = true)]
 async fn a_sponsor_gets_seats_and_a_code_in_one_step_and_is_on_the_guest_list() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let mut office = signed_in(&world, "Theatre Royal").await;
     let path = format!("/organiser/showtimes/{showtime}/seats");
@@ -63,7 +56,7 @@ async fn a_sponsor_gets_seats_and_a_code_in_one_step_and_is_on_the_guest_list() 
 
 #[tokio::test(start_paused = true)]
 async fn guests_are_listed_by_last_name_and_wheelchairs_are_marked() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let mut venue = venue();
     venue["plan"]["zones"][0]["rows"][0]["seats"][0]["x-vestibule"]["wheelchair"] = json!(true);
     let mut sale = on_sale();
@@ -87,7 +80,7 @@ async fn guests_are_listed_by_last_name_and_wheelchairs_are_marked() {
 
 #[tokio::test(start_paused = true)]
 async fn an_order_tells_why_it_was_refunded_and_a_colleague_that_it_was() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let order = buy(&world, &showtime, json!({"seats": ["Stalls-B-1", "Stalls-B-2"]}), "Ann Byrne").await;
     let path = format!("/organiser/orders/{order}");
@@ -116,7 +109,7 @@ async fn an_order_tells_why_it_was_refunded_and_a_colleague_that_it_was() {
 
 #[tokio::test(start_paused = true)]
 async fn ticks_stay_from_page_to_page() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let mut venue = venue();
     venue["areas"][0]["capacity"] = json!(100);
     let showtime = world.showtime_in(venue, on_sale()).await;
@@ -146,7 +139,7 @@ async fn ticks_stay_from_page_to_page() {
 
 #[tokio::test(start_paused = true)]
 async fn the_first_step_of_a_sale_takes_more_dates_and_loses_nothing() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let mut office = signed_in(&world, "Theatre Royal").await;
     office.open("/organiser/new").await;
     assert!(office.submit("/organiser/new", &[("later", "1")]).await.says("Drafts 0"));
@@ -161,7 +154,7 @@ async fn the_first_step_of_a_sale_takes_more_dates_and_loses_nothing() {
 
 #[tokio::test(start_paused = true)]
 async fn limits_are_set_for_all_dates_of_a_show_at_once() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let (first, apart) = (world.showtime(on_sale()).await, world.showtime(on_sale()).await);
     let token = world.organizer().await;
     let see = async |id: &str| world.get(&format!("/showtimes/{id}")).token(&token).send().await.expect(StatusCode::OK);
@@ -193,7 +186,7 @@ async fn limits_are_set_for_all_dates_of_a_show_at_once() {
 
 #[tokio::test(start_paused = true)]
 async fn the_command_for_a_link_has_the_address_of_this_site() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     for path in ["/organiser", "/sign-in"] {
         let html = Browser::new(&world).open(path).await.html.replace("&#x2f;", "/");
         assert!(html.contains(&format!("--public-url {ORIGIN}<")), "{html}");
@@ -202,7 +195,7 @@ async fn the_command_for_a_link_has_the_address_of_this_site() {
 
 #[tokio::test(start_paused = true)]
 async fn standing_places_are_on_the_live_page() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     buy(&world, &showtime, json!({"area": "Standing", "quantity": 2}), "Ann").await;
     let mut office = signed_in(&world, "Theatre Royal").await;

@@ -10,10 +10,7 @@ use vestibule_engine::{GroupId, LeaseSink, ShardCommand};
 use vestibule_gateway::{Who, rights};
 
 fn world(nodes: u64, may_change: bool) -> World {
-    let world = World::new().found_at(ORIGIN).with_nodes(nodes, may_change);
-    // Links for signing in need the newest level.
-    world.cluster.name_history(1);
-    world
+    World::new().found_at(ORIGIN).with_nodes(nodes, may_change)
 }
 
 /// A browser of an operator, who has signed in and is on the page of the cluster.

@@ -154,8 +154,6 @@ async fn a_show_is_sold_until_it_begins() {
 #[tokio::test(start_paused = true)]
 async fn a_sale_that_is_opened_again_ends_when_the_show_begins() {
     let world = World::new();
-    // On older levels a closed line stays closed.
-    world.cluster.name_history(1);
     let token = world.organizer().await;
     let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "closesAt": "2026-11-20T09:30:00Z"});
     let path = format!("/showtimes/{}", world.showtime(sale).await);

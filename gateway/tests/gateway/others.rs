@@ -55,6 +55,7 @@ async fn send(browser: &mut Browser<'_>, typed: &[(&str, &str)]) {
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "needs oidc-provider: just integration"]
 async fn buyers_and_staff_sign_in_at_a_real_issuer() {
     let post = Post::open().await;
     let (bob, staff) = (post.person("bob@example.org").await, post.world.organizer().await);
@@ -136,7 +137,7 @@ async fn github_says_by_its_api_who_somebody_is() {
     tokio::spawn(axum::serve(listener, github).into_future());
     let settings =
         format!("[providers.hub]\ngithub = true\nissuer = '{url}'\nclient_id = 'id'\nclient_secret = 'secret'");
-    let world = with_providers(&World::newest(), &settings);
+    let world = with_providers(&World::new(), &settings);
 
     let mut browser = Browser::new(&world);
     let asked = parameters(&leave(&mut browser, "hub").await);

@@ -14,13 +14,6 @@ use std::time::Duration;
 use vestibule_engine::{PaymentId, PaymentOutcome};
 use vestibule_gateway::{Charge, ChargeError, Gateway, PaymentProvider};
 
-fn world() -> World {
-    let world = World::new().found_at(ORIGIN);
-    // On the newest level, people who have left can join again.
-    world.cluster.name_history(1);
-    world
-}
-
 /// An open line that admits one buyer at a time.
 fn slow_line() -> Value {
     json!({"opensAt": "2026-11-20T09:00:00Z", "admission": {"maxActive": 1, "ratePerMinute": 60}})
@@ -53,7 +46,7 @@ async fn at_checkout<'a>(world: &'a World, showtime: &str) -> (Browser<'a>, Stri
 
 #[tokio::test(start_paused = true)]
 async fn the_whole_way_by_forms() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(slow_line()).await;
     let path = format!("/showtimes/{showtime}");
     let mut ann = Browser::new(&world);
@@ -94,7 +87,7 @@ async fn the_whole_way_by_forms() {
 
 #[tokio::test(start_paused = true)]
 async fn only_our_own_pages_send_forms() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(no_line()).await;
     let path = format!("/showtimes/{showtime}");
     let mut ann = Browser::new(&world);
@@ -138,7 +131,7 @@ async fn only_our_own_pages_send_forms() {
 
 #[tokio::test(start_paused = true)]
 async fn nobody_touches_what_others_hold() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(no_line()).await;
     let path = format!("/showtimes/{showtime}");
     let mut ann = Browser::new(&world);
@@ -163,7 +156,7 @@ async fn nobody_touches_what_others_hold() {
 
 #[tokio::test(start_paused = true)]
 async fn a_double_click_is_one_request() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(slow_line()).await;
     let path = format!("/showtimes/{showtime}");
     let queue = async || world.get(&format!("{path}/queue")).send().await.expect(StatusCode::OK);
@@ -208,7 +201,7 @@ async fn a_double_click_is_one_request() {
 
 #[tokio::test(start_paused = true)]
 async fn a_second_tab_shows_what_the_first_one_bought() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(slow_line()).await;
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
     let order = format!("/holds/{hold}/order");
@@ -223,7 +216,7 @@ async fn a_second_tab_shows_what_the_first_one_bought() {
 
 #[tokio::test(start_paused = true)]
 async fn what_is_wrong_stands_beside_what_was_typed() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(no_line()).await;
     let path = format!("/showtimes/{showtime}");
     let mut ann = Browser::new(&world);
@@ -271,7 +264,7 @@ async fn what_is_wrong_stands_beside_what_was_typed() {
 
 #[tokio::test(start_paused = true)]
 async fn a_declined_card_costs_neither_money_nor_seats() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(slow_line()).await;
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
     let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_declined")];
@@ -290,7 +283,7 @@ async fn a_declined_card_costs_neither_money_nor_seats() {
 
 #[tokio::test(start_paused = true)]
 async fn problems_are_pages_for_people_and_json_for_programs() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(slow_line()).await;
     let html = "text/html,application/xhtml+xml;q=0.9,*/*;q=0.8";
     for (method, path, status) in [
@@ -329,7 +322,7 @@ async fn problems_are_pages_for_people_and_json_for_programs() {
 
 #[tokio::test(start_paused = true)]
 async fn text_of_organisers_stays_text() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(slow_line()).await;
     let organiser = world.organizer().await;
     let text = "</title><script>alert(1)</script>\" onload=\"x";
@@ -354,7 +347,7 @@ async fn text_of_organisers_stays_text() {
 
 #[tokio::test(start_paused = true)]
 async fn a_place_comes_to_another_device() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let (here, there) = (world.showtime(slow_line()).await, world.showtime(no_line()).await);
     let path = format!("/showtimes/{here}");
     inside(&world, &here).await;
@@ -395,7 +388,7 @@ async fn a_place_comes_to_another_device() {
 
 #[tokio::test(start_paused = true)]
 async fn a_wait_outlives_its_cookie() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world
         .showtime(json!({"prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2027-12-01T09:00:00Z", "closesAt": null}))
         .await;
@@ -419,7 +412,7 @@ async fn a_wait_outlives_its_cookie() {
 
 #[tokio::test(start_paused = true)]
 async fn waiting_costs_the_cluster_nothing() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(slow_line()).await;
     inside(&world, &showtime).await;
     let path = format!("/showtimes/{showtime}");
@@ -443,7 +436,7 @@ async fn waiting_costs_the_cluster_nothing() {
 
 #[tokio::test(start_paused = true)]
 async fn what_one_gateway_did_the_next_one_shows() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let other = world.another_gateway().found_at(ORIGIN);
     let showtime = world.showtime(slow_line()).await;
     inside(&world, &showtime).await;
@@ -460,7 +453,7 @@ async fn what_one_gateway_did_the_next_one_shows() {
 
 #[tokio::test(start_paused = true)]
 async fn pages_wait_for_a_new_leader_and_then_say_so() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(slow_line()).await;
     let path = format!("/showtimes/{showtime}");
     inside(&world, &showtime).await;
@@ -506,7 +499,7 @@ impl PaymentProvider for Slow {
 
 #[tokio::test(start_paused = true)]
 async fn nobody_pays_twice_because_the_bank_is_silent() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(slow_line()).await;
     let bank = Arc::new(Slow { silent: AtomicU32::new(u32::MAX), charged: Mutex::default() });
     let (cluster, clock, ids) = (world.cluster.clone(), world.clock.clone(), world.ids.clone());
@@ -544,7 +537,7 @@ async fn nobody_pays_twice_because_the_bank_is_silent() {
 
 #[tokio::test(start_paused = true)]
 async fn nobody_is_asked_for_a_card_for_nothing() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let prices = json!({"Stalls": support::eur(0), "Circle": support::eur(0)});
     let showtime = world.priced_showtime(support::venue(), slow_line(), prices).await;
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
@@ -556,7 +549,7 @@ async fn nobody_is_asked_for_a_card_for_nothing() {
 
 #[tokio::test(start_paused = true)]
 async fn pages_speak_the_language_that_was_chosen() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let mut ann = Browser::new(&world);
     assert!(ann.open("/").await.says("lang=\"en\""));
     assert!(ann.open("/?lang=de").await.says("lang=\"de\""));
@@ -568,7 +561,7 @@ async fn pages_speak_the_language_that_was_chosen() {
 
 #[tokio::test(start_paused = true)]
 async fn the_address_of_a_form_leads_to_its_page() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(slow_line()).await;
     let path = format!("/showtimes/{showtime}");
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
@@ -590,7 +583,7 @@ async fn the_address_of_a_form_leads_to_its_page() {
 
 #[tokio::test(start_paused = true)]
 async fn what_is_no_form_of_ours_is_refused() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(no_line()).await;
     let path = format!("/showtimes/{showtime}/hold");
     let many = format!("key=k{}", "&seats=A".repeat(2_000));
@@ -610,7 +603,7 @@ async fn what_is_no_form_of_ours_is_refused() {
 
 #[tokio::test(start_paused = true)]
 async fn a_hold_that_ended_is_told_at_the_checkout() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(slow_line()).await;
     let (mut ann, _) = at_checkout(&world, &showtime).await;
     world.pass(Duration::from_secs(301)).await;
@@ -628,7 +621,7 @@ async fn a_hold_that_ended_is_told_at_the_checkout() {
 
 #[tokio::test(start_paused = true)]
 async fn pages_stand_still_for_who_wants_it() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(slow_line()).await;
     inside(&world, &showtime).await;
     let path = format!("/showtimes/{showtime}");
@@ -640,7 +633,7 @@ async fn pages_stand_still_for_who_wants_it() {
 
 #[tokio::test(start_paused = true)]
 async fn files_are_kept_for_ever_under_their_hash() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let home = Browser::new(&world).open("/").await.clone();
     let style = home.link("/assets/");
     let hash = style.split('/').nth(2).unwrap();
@@ -662,7 +655,7 @@ async fn files_are_kept_for_ever_under_their_hash() {
 
 #[tokio::test(start_paused = true)]
 async fn only_the_long_page_without_secrets_is_compressed() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let (seats, line) = (world.showtime(no_line()).await, world.showtime(slow_line()).await);
     for (showtime, encoding) in [(seats, "gzip"), (line, "")] {
         let call = world.plain("GET", &format!("/showtimes/{showtime}")).header("accept-encoding", "gzip, br");
@@ -673,7 +666,7 @@ async fn only_the_long_page_without_secrets_is_compressed() {
 
 #[tokio::test(start_paused = true)]
 async fn a_hold_is_changed_without_losing_the_rest() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(slow_line()).await;
     let path = format!("/showtimes/{showtime}");
     let mut ann = inside(&world, &showtime).await;
@@ -722,7 +715,7 @@ async fn a_hold_is_changed_without_losing_the_rest() {
 
 #[tokio::test(start_paused = true)]
 async fn standing_places_are_given_back_one_by_one() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(slow_line()).await;
     let path = format!("/showtimes/{showtime}");
     let mut ann = inside(&world, &showtime).await;
@@ -741,7 +734,7 @@ async fn standing_places_are_given_back_one_by_one() {
 
 #[tokio::test(start_paused = true)]
 async fn a_slash_at_the_end_leads_to_the_page() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(no_line()).await;
     let mut ann = Browser::new(&world);
     for (typed, to) in [
@@ -758,7 +751,7 @@ async fn a_slash_at_the_end_leads_to_the_page() {
 
 #[tokio::test(start_paused = true)]
 async fn a_paid_order_shows_a_code_for_each_seat() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(slow_line()).await;
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
     let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
@@ -768,7 +761,7 @@ async fn a_paid_order_shows_a_code_for_each_seat() {
 
 #[tokio::test(start_paused = true)]
 async fn times_are_those_of_the_venue() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let mut venue = support::venue();
     venue["timeZone"] = "Asia/Tokyo".into();
     let showtime = world.showtime_in(venue, json!({"opensAt": "2026-11-20T15:30:00Z"})).await;
@@ -783,7 +776,7 @@ async fn times_are_those_of_the_venue() {
 
 #[tokio::test(start_paused = true)]
 async fn an_order_whose_money_goes_back_is_still_shown() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(slow_line()).await;
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
     let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
@@ -797,7 +790,7 @@ async fn an_order_whose_money_goes_back_is_still_shown() {
 
 #[tokio::test(start_paused = true)]
 async fn a_seat_that_was_given_back_is_still_among_what_was_paid() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let showtime = world.showtime(slow_line()).await;
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
     let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
@@ -817,7 +810,7 @@ async fn a_seat_that_was_given_back_is_still_among_what_was_paid() {
 
 #[tokio::test(start_paused = true)]
 async fn what_is_on_next_comes_first() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let organizer = world.organizer().await;
     // An event without a date, made before the other.
     let event = json!({"title": "Some Day", "description": "", "category": "", "city": "", "performers": []});
@@ -831,7 +824,6 @@ async fn what_is_on_next_comes_first() {
 #[tokio::test(start_paused = true)]
 async fn two_tabs_without_script_fill_one_basket_and_pay_for_what_they_show() {
     let world = World::new().found_at(ORIGIN);
-    world.cluster.raise();
     let id = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z", "method": "passthrough"})).await;
     let (mut ann, path) = (Browser::new(&world), format!("/showtimes/{id}"));
     let hold = format!("{path}/hold");
@@ -866,7 +858,6 @@ async fn a_link_from_another_site_is_opened_once_more_for_the_cookie_of_an_organ
 #[tokio::test(start_paused = true)]
 async fn buyers_are_told_when_only_wheelchair_spaces_are_left() {
     let world = World::new().found_at(ORIGIN);
-    world.cluster.raise();
     let mut house = support::venue();
     house["areas"] = json!([]);
     for zone in house["plan"]["zones"].as_array_mut().unwrap() {

@@ -134,7 +134,7 @@ async fn another_amount_and_a_cancelled_order_are_explained() {
 
 #[tokio::test(start_paused = true)]
 async fn the_sandbox_has_a_page() {
-    let shop = Shop::open(World::newest().another_gateway_with_sandbox(), HOUSE).await;
+    let shop = Shop::open(World::new().another_gateway_with_sandbox(), HOUSE).await;
     let (mut ann, order) = ordered(&shop, "A-1", "page").await;
     let sandbox = ann.page.link("/sandbox/");
     ann.open(&sandbox).await;

@@ -81,7 +81,6 @@ async fn all_who_come_get_the_same_bytes_until_something_changes() {
 #[tokio::test(start_paused = true)]
 async fn a_shared_list_hides_an_event_while_it_has_only_a_draft() {
     let world = World::new();
-    world.cluster.raise();
     let organiser = world.organizer().await;
     let made = world.post("/events").token(&organiser).json(json!({"title": "Secret"})).send().await.json();
     let listed = async || world.get("/events").send().await.json()["items"].as_array().unwrap().len();

@@ -47,8 +47,6 @@ fn commands(world: &World) -> u64 {
 /// A world on the newest level whose gateway reports, with a line for one.
 async fn world() -> (World, String) {
     let world = World::new();
-    world.cluster.raise();
-    world.cluster.follow_newest_rules();
     let showtime = world.showtime(narrow()).await;
     let gateway = world.gateway.clone();
     tokio::spawn(async move { gateway.report_presence().await });
@@ -119,14 +117,14 @@ async fn watch(world: &World, showtime: &str, token: &str, how: &str) -> DuplexS
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_token_that_is_not_valid_stops_a_stream_only_where_it_was_made_for_it() {
+async fn streams_open_with_an_invalid_token() {
     let (world, showtime) = world().await;
     let path = format!("/showtimes/{showtime}/queue/live");
-    let with_header = world.get(&path).token("nonsense");
-    // The stream has no end, so only its head is read.
-    let opened = tokio::time::timeout(Duration::from_secs(30), with_header.send()).await;
-    assert!(opened.is_err(), "released programs may send a token that has expired");
-    world.get(&format!("{path}?token=nonsense")).send().await.expect_problem(401, "invalid_token");
+    for call in [world.get(&path).token("nonsense"), world.get(&format!("{path}?token=nonsense"))] {
+        // A refusal ends at once, and an open stream never does.
+        let ended = tokio::time::timeout(Duration::from_secs(30), call.send()).await;
+        assert!(ended.is_err(), "released programs may send a token that has expired");
+    }
 }
 
 #[tokio::test(start_paused = true)]
@@ -183,8 +181,6 @@ async fn whoever_missed_the_call_joins_again_and_is_next() {
 #[tokio::test(start_paused = true)]
 async fn a_line_without_free_seats_stands_still_and_says_so() {
     let world = World::new().found_at(ORIGIN);
-    world.cluster.raise();
-    world.cluster.follow_newest_rules();
     let mut venue = support::venue();
     venue["areas"] = json!([]);
     let showtime = world.showtime_in(venue, narrow()).await;

@@ -438,7 +438,7 @@ impl Transport for Both {
 
 #[tokio::test(start_paused = true)]
 async fn each_house_has_its_account_and_no_secret_reaches_the_cluster() {
-    let world = World::newest();
+    let world = World::new();
     *world.cluster.log.lock() = Some(Vec::new());
     let stripe = world.fake(Service::Stripe, "https://stripe.example");
     let mollie = world.fake(Service::Mollie, "https://mollie.example");

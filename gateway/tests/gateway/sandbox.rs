@@ -1,5 +1,6 @@
 //! The sandbox with its page and its mischief, across two gateways.
 
+use vestibule_engine::LEVEL_MAX;
 use crate::support::shop::{HOUSE, Order, SECOND, SITE, Shop, lines, text};
 use crate::support::{World, eur};
 use http::StatusCode;
@@ -11,7 +12,7 @@ use vestibule_payments::{Transport, settings};
 
 /// One show through two gateways.
 async fn shops() -> (Shop, Shop) {
-    let one = Shop::open(World::newest().another_gateway_with_sandbox(), HOUSE).await;
+    let one = Shop::open(World::new().another_gateway_with_sandbox(), HOUSE).await;
     let other = one.through(one.world.another_gateway_with_sandbox());
     (one, other)
 }
@@ -108,9 +109,7 @@ async fn a_refund_hangs_fails_or_bounces_and_arrives_in_the_end() {
 
 #[tokio::test(start_paused = true)]
 async fn test_cards_sell_while_the_cluster_is_upgraded() {
-    let world = World::new();
-    world.cluster.name_history(1);
-    world.cluster.checks_levels.store(true, Ordering::SeqCst);
+    let world = World::at_level(2);
     let shop = Shop::open(world.another_gateway_with_sandbox(), HOUSE).await;
     let (before, after) = (shop.order("A-1").await, shop.order("B-1").await);
     assert_eq!(shop.pay(&before, "page").await.code(), "upgrading");
@@ -120,7 +119,7 @@ async fn test_cards_sell_while_the_cluster_is_upgraded() {
     shop.refund(&before, json!({})).await;
     shop.until(&before, "state", "refunded").await;
 
-    world.cluster.follow_newest_rules();
+    world.cluster.raise_to(LEVEL_MAX);
     assert_eq!(shop.refund(&after, json!({})).await["paidBackBy"], "provider");
     shop.until(&after, "state", "refunded").await;
     assert_eq!(lines(&shop.read("/ledger").await["sums"], &["/paid/amount", "/net/amount"])[0], "10000 0");

@@ -1,5 +1,6 @@
 //! Invalid tokens, all of which must be refused; and the keys that all gateways share.
 
+use vestibule_engine::LEVEL_MAX;
 use crate::support;
 use crate::support::browser::{Browser, ORIGIN};
 use crate::support::{START, World, keys};
@@ -476,7 +477,7 @@ async fn read_keys_again(world: &World) {
 
 #[tokio::test(start_paused = true)]
 async fn cookies_are_signed_with_ed25519_once_every_gateway_reads_them() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::at_level(2).found_at(ORIGIN);
     let showtime = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
     let algorithm = |token: &str| jsonwebtoken::decode_header(token).unwrap().alg;
     let new_cookie = async || {
@@ -486,7 +487,7 @@ async fn cookies_are_signed_with_ed25519_once_every_gateway_reads_them() {
         browser.cookies["__Host-session"].clone()
     };
     let before = new_cookie().await;
-    world.cluster.raise();
+    world.cluster.raise_to(LEVEL_MAX);
     read_keys_again(&world).await;
     let after = new_cookie().await;
     assert_eq!([&before, &after].map(|token| algorithm(token)), [Algorithm::RS256, Algorithm::EdDSA]);

@@ -13,7 +13,7 @@ async fn house(world: &World, name: &'static str) -> Shop {
 
 /// A house whose orders wait for two weeks.
 async fn shop() -> Shop {
-    let shop = house(&World::newest(), HOUSE).await;
+    let shop = house(&World::new(), HOUSE).await;
     shop.offer_transfers(14).await;
     shop
 }
@@ -43,7 +43,7 @@ async fn load(shop: &Shop, file: &str) -> Value {
 
 #[tokio::test(start_paused = true)]
 async fn a_sale_takes_transfers_on_its_terms() {
-    let shop = Shop::open(World::newest().another_gateway_with_sandbox(), HOUSE).await;
+    let shop = Shop::open(World::new().another_gateway_with_sandbox(), HOUSE).await;
     let (path, order) = (format!("/showtimes/{}/transfer", shop.showtime), shop.order("A-1").await);
     let offer = async |days: u32, until: &str| shop.staff("POST", &path, json!({"days": days, "until": until})).await;
     let is_refused = async |order| {

@@ -6,13 +6,6 @@ use serde_json::json;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-fn world() -> World {
-    let world = World::new().found_at(ORIGIN);
-    world.cluster.name_history(1);
-    world.cluster.follow_newest_rules();
-    world
-}
-
 /// The path of a sale that is open, and in which this many may choose seats at a time.
 async fn sale(world: &World, room: u32) -> String {
     let admission = json!({"maxActive": room, "ratePerMinute": 600});
@@ -44,7 +37,7 @@ async fn buy(browser: &mut Browser<'_>, path: &str) {
 
 #[tokio::test(start_paused = true)]
 async fn where_nobody_waits_one_press_leads_to_the_seats() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let path = sale(&world, 1).await;
     let mut ann = Browser::new(&world);
     assert!(ann.open(&path).await.says("name=\"enter\" value=\"1\">Choose seats"), "{}", ann.page.html);
@@ -58,7 +51,7 @@ async fn where_nobody_waits_one_press_leads_to_the_seats() {
 
 #[tokio::test(start_paused = true)]
 async fn every_page_says_where_i_stand_and_when_it_is_my_turn() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let (path, other) = (sale(&world, 1).await, sale(&world, 1).await);
     let mut ann = joined(&world, &path).await;
     let (mut bob, mut cem) = (joined(&world, &path).await, joined(&world, &path).await);
@@ -90,7 +83,7 @@ async fn every_page_says_where_i_stand_and_when_it_is_my_turn() {
 
 #[tokio::test(start_paused = true)]
 async fn the_banner_costs_the_cluster_nothing_and_no_page_waits_for_it() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let path = sale(&world, 1).await;
     joined(&world, &path).await;
     let mut bob = joined(&world, &path).await;
@@ -121,7 +114,7 @@ fn minutes(browser: &Browser<'_>) -> (u64, u64) {
 
 #[tokio::test(start_paused = true)]
 async fn the_wait_counts_the_room_from_the_start_and_then_follows_what_happens() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let path = sale(&world, 2).await;
     let mut crowd = Vec::new();
     for _ in 0..22 {
@@ -160,7 +153,7 @@ async fn the_wait_counts_the_room_from_the_start_and_then_follows_what_happens()
 
 #[tokio::test(start_paused = true)]
 async fn whoever_was_inside_is_not_told_that_they_missed_their_turn() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let path = sale(&world, 1).await;
     let (mut ann, mut bob) = (joined(&world, &path).await, joined(&world, &path).await);
     live_through(&world, 730).await;
@@ -173,7 +166,7 @@ async fn whoever_was_inside_is_not_told_that_they_missed_their_turn() {
 
 #[tokio::test(start_paused = true)]
 async fn the_link_to_a_place_is_short_and_ends_after_the_show() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let path = sale(&world, 1).await;
     joined(&world, &path).await;
     let link = joined(&world, &path).await.page.link(&format!("{ORIGIN}/place/"));
@@ -197,7 +190,7 @@ async fn the_link_to_a_place_is_short_and_ends_after_the_show() {
 
 #[tokio::test(start_paused = true)]
 async fn before_a_draw_the_time_has_its_zone_and_no_number_looks_like_a_place() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let mut venue = crate::support::venue();
     (venue["timeZone"], venue["city"]) = (json!("Europe/Vienna"), json!("Vienna"));
     let draw = json!({"method": "draw", "prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2026-11-21T09:00:00Z"});

@@ -15,15 +15,15 @@ fn with_plan(plan: &str) -> String {
 /// Plans from other people, with the expected results in a table next to them. They are outside the repository, in the
 /// directory `VESTIBULE_SHARED`, or else in `../shared` next to the repository.
 #[tokio::test(start_paused = true)]
+#[ignore = "needs the shared test data: just integration"]
 async fn plans_that_others_brought() {
     let beside = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../shared");
     let cases = std::env::var_os("VESTIBULE_SHARED").map_or_else(beside, PathBuf::from).join("data/cases");
     if !cases.is_dir() {
-        eprintln!("skipped: {} is not there", cases.display());
+        vestibule_servers::skip_test(format!("{} is missing", cases.display()));
         return;
     }
     let world = World::new();
-    world.cluster.raise();
     let token = world.organizer().await;
     let mut seen = Vec::new();
     let mut files: Vec<_> = std::fs::read_dir(cases).unwrap().map(|entry| entry.unwrap().path()).collect();
@@ -61,7 +61,6 @@ async fn plans_that_others_brought() {
 #[tokio::test(start_paused = true)]
 async fn what_a_plan_keeps_back_is_not_sold() {
     let world = World::new();
-    world.cluster.raise();
     let token = world.organizer().await;
     let mut house = venue();
     let rows = &mut house["plan"]["zones"][0]["rows"];
@@ -95,7 +94,6 @@ async fn what_a_plan_keeps_back_is_not_sold() {
 #[tokio::test(start_paused = true)]
 async fn all_problems_of_a_plan_come_at_once() {
     let world = World::new();
-    world.cluster.raise();
     let token = world.organizer().await;
     let mut house = venue();
     let rows = &mut house["plan"]["zones"][0]["rows"];
@@ -135,7 +133,6 @@ const LIST: &str = "Stadttheater, Saalplan\n\nBlock;Reihe;Platz;Kategorie;Preis 
 #[tokio::test(start_paused = true)]
 async fn a_seat_list_becomes_a_house() {
     let world = World::new();
-    world.cluster.raise();
     let token = world.organizer().await;
     let preview = world.post("/venues/preview").token(&token).header("content-type", "text/csv").body(LIST.to_owned());
     let mut preview = preview.send().await.expect(StatusCode::OK);
@@ -158,7 +155,6 @@ async fn a_seat_list_becomes_a_house() {
 #[tokio::test(start_paused = true)]
 async fn a_preview_takes_plans_too_and_stores_nothing() {
     let world = World::new();
-    world.cluster.raise();
     let token = world.organizer().await;
     let preview = async |body: String| world.post("/venues/preview").token(&token).body(body).send().await;
     let house = venue();

@@ -31,7 +31,7 @@ use tower::ServiceExt;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{Cluster, Consistency, NodeReach, Position, ProposeError, QueryError, WatchError};
 use vestibule_engine::{
-    Directory, DirectoryCommand, Envelope, EventRecord, GroupId, KeyAlgorithm, LEVEL_MAX, OrderId, PaymentId,
+    Directory, DirectoryCommand, Envelope, EventRecord, GroupId, KeyAlgorithm, LEVEL_MAX, Level, OrderId, PaymentId,
     PaymentOutcome, RaiseLevel, RecordPayment, Reply, RequestId, Row, SeatId, Sequence, SetGroups, Shard, ShardAnswer,
     ShardCommand, ShardQuery, ShowtimeId, StateMachine, Timestamp, TokenKey, begin_history, codec,
 };
@@ -39,6 +39,9 @@ use vestibule_gateway::{Gateway, GatewayConfig, HeavyWork, PaymentProvider};
 
 /// 2026-11-20T09:00:00Z.
 pub const START: u64 = 1_795_165_200_000;
+
+/// The history number of the first shard group.
+pub const HISTORY: u64 = 0x9f2c;
 
 /// A clock that tests move.
 pub struct TestClock(AtomicU64);
@@ -93,8 +96,6 @@ pub struct LocalCluster {
     pub log: Mutex<Option<Vec<u8>>>,
     /// Whether the next watch fails with `TooOld`.
     pub too_old: AtomicBool,
-    /// Whether a shard group refuses the commands of a higher level than its own.
-    pub checks_levels: AtomicBool,
     /// Whether all invariants are checked after every command.
     pub audits: AtomicBool,
     /// Watches up to this number, counted from 1, deliver nothing.
@@ -166,7 +167,6 @@ impl LocalCluster {
             log: Mutex::default(),
             behind: AtomicBool::new(false),
             too_old: AtomicBool::new(false),
-            checks_levels: AtomicBool::new(false),
             audits: AtomicBool::new(true),
             silent: AtomicU64::new(0),
             watches: AtomicU64::new(0),
@@ -197,29 +197,18 @@ impl LocalCluster {
         self.changed.send_modify(|version| *version += 1);
     }
 
-    /// Sets the number of the history of all shard groups.
-    pub fn name_history(&self, history: u64) {
-        let at = self.clock.now();
-        for shard in self.machines.lock().shards.values_mut() {
-            let command = ShardCommand::RaiseLevel(RaiseLevel { to: 2, history });
-            shard.apply(at, &[Envelope { request: None, command }])[0].result.as_ref().unwrap();
-        }
-        self.changed.send_modify(|version| *version += 1);
-    }
-
-    /// Raises the directory to the newest level.
-    pub fn raise(&self) {
-        let command = DirectoryCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 });
+    /// Raises all groups to a level. Each shard gets a history of its own, as in a real cluster.
+    pub fn raise_to(&self, to: Level) {
+        let command = DirectoryCommand::RaiseLevel(RaiseLevel { to, history: 1 });
         let at = self.clock.now();
         self.machines.lock().directory.apply(at, &[Envelope { request: None, command }])[0].result.as_ref().unwrap();
-        self.name_history(1);
+        self.raise_shards(|group| RaiseLevel { to, history: HISTORY + u64::from(group.0) - 1 });
     }
 
-    /// Lets all shard groups follow the newest rules.
-    pub fn follow_newest_rules(&self) {
+    fn raise_shards(&self, raise: impl Fn(GroupId) -> RaiseLevel) {
         let at = self.clock.now();
-        for shard in self.machines.lock().shards.values_mut() {
-            let command = ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 });
+        for (&group, shard) in &mut self.machines.lock().shards {
+            let command = ShardCommand::RaiseLevel(raise(group));
             shard.apply(at, &[Envelope { request: None, command }])[0].result.as_ref().unwrap();
         }
         self.changed.send_modify(|version| *version += 1);
@@ -237,7 +226,7 @@ impl LocalCluster {
             let rows = rows.into_iter().map(|row| begin_history(row, next).unwrap());
             self.machines.lock().shards.insert(group, Shard::load(group, rows).unwrap());
         }
-        self.name_history(history);
+        self.raise_shards(|_| RaiseLevel { to: 1, history });
     }
 
     /// Watches up to this number deliver nothing; with 0 all of them deliver everything.
@@ -252,10 +241,16 @@ impl LocalCluster {
         machines.shards.values().for_each(|shard| shard.audit().unwrap());
     }
 
+    /// Whether a real group would refuse the command, because it needs a higher level.
     fn is_too_new(&self, group: GroupId, envelope: &[u8]) -> bool {
-        let needs = || codec::decode::<Envelope<ShardCommand>>(envelope).unwrap().command.needs().group;
-        self.checks_levels.load(Ordering::SeqCst)
-            && self.machines.lock().shards.get(&group).is_some_and(|shard| needs() > StateMachine::level(shard))
+        fn is_too_new<M: StateMachine>(machine: &M, envelope: &[u8]) -> bool {
+            M::needs(&codec::decode::<Envelope<M::Command>>(envelope).unwrap().command).group > machine.level()
+        }
+        let machines = self.machines.lock();
+        match machines.shards.get(&group) {
+            Some(shard) => is_too_new(shard, envelope),
+            None => group == GroupId::DIRECTORY && is_too_new(&machines.directory, envelope),
+        }
     }
 
     fn fault(&self) -> Option<Fault> {
@@ -442,8 +437,14 @@ pub fn config() -> GatewayConfig {
 }
 
 impl World {
+    /// A cluster on the newest level.
     pub fn new() -> Self {
         Self::with(config())
+    }
+
+    /// A cluster on an older level, for tests of upgrades.
+    pub fn at_level(level: Level) -> Self {
+        Self::build(level, START, config())
     }
 
     pub fn with(config: GatewayConfig) -> Self {
@@ -452,8 +453,16 @@ impl World {
 
     /// The same, starting at another time.
     pub fn at(start: u64, config: GatewayConfig) -> Self {
+        Self::build(LEVEL_MAX, start, config)
+    }
+
+    fn build(level: Level, start: u64, config: GatewayConfig) -> Self {
         let clock = Arc::new(TestClock(AtomicU64::new(start)));
         let cluster = LocalCluster::new(Arc::clone(&clock), 2);
+        // A group begins at level 1, without a history number.
+        if level > 1 {
+            cluster.raise_to(level);
+        }
         LOCAL.with(|local| *local.borrow_mut() = Some(Arc::clone(&cluster)));
         let ids = Arc::new(TestIds(AtomicU64::new(1)));
         let gateway = Gateway::new(config, cluster.clone(), clock.clone(), ids.clone());

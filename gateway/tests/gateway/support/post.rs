@@ -55,21 +55,6 @@ impl World {
     pub fn calls(&self) -> ClusterCalls {
         vestibule_relay::calls(self.cluster.clone())
     }
-
-    /// A cluster on the newest level in which each group has a history of its own, as the ids of deliveries need it.
-    fn with_histories() -> Self {
-        let world = Self::new();
-        let (at, mut machines) = (world.clock.now(), world.cluster.machines.lock());
-        let Machines { directory, shards, .. } = &mut *machines;
-        let command = DirectoryCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 });
-        directory.apply(at, &[Envelope { request: None, command }])[0].result.as_ref().unwrap();
-        for (group, shard) in shards {
-            let command = ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: group.0.into() });
-            shard.apply(at, &[Envelope { request: None, command }])[0].result.as_ref().unwrap();
-        }
-        drop(machines);
-        world
-    }
 }
 
 impl Post {
@@ -82,7 +67,7 @@ impl Post {
 
     pub async fn without_relay() -> Self {
         let mailbox = Arc::<Mailbox>::default();
-        let world = World::with_histories()
+        let world = World::new()
             .another_gateway_that(|gateway| gateway.with_mailbox(mailbox.clone()).with_webhook_hosts(this_machine()));
         Self { shop: Shop::open(world, HOUSE).await, mailbox, read: Cell::new(0), relay: None }
     }

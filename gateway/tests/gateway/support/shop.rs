@@ -36,14 +36,6 @@ pub struct Order {
 }
 
 impl World {
-    /// A cluster on the newest level.
-    pub fn newest() -> Self {
-        let world = Self::new();
-        world.cluster.raise();
-        world.cluster.follow_newest_rules();
-        world
-    }
-
     /// An account at a service, on the clock of this world.
     pub fn fake(&self, service: Service, url: &str) -> Fake {
         let clock = self.clock.clone();
@@ -72,7 +64,7 @@ impl Shop {
     /// A shop with an account at this service.
     pub async fn at(service: Service) -> (Self, Fake) {
         println!("with {service:?}");
-        let world = World::newest();
+        let world = World::new();
         let fake = world.fake(service, "https://pay.example");
         (Self::open(world.another_gateway_at(&fake), HOUSE).await, fake)
     }
