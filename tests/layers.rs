@@ -54,14 +54,7 @@ fn the_map_shows_the_floors() {
 
 #[test]
 fn the_rules_of_rights_name_tests_that_exist() {
-    fn code_in(path: &Path) -> String {
-        match fs::read_dir(path) {
-            Ok(_) if path.ends_with("target") => String::new(),
-            Ok(entries) => entries.flatten().map(|entry| code_in(&entry.path())).collect(),
-            Err(_) if path.extension().is_some_and(|ending| ending == "rs") => read(path),
-            Err(_) => String::new(),
-        }
-    }
+    let code_in = |path: &Path| rust_files(path).iter().map(|file| read(file)).collect::<String>();
     let code = ["gateway", "outbound", "picture", "proofs", "relay", "seatlist", "letters", "tests"];
     let (code, page) =
         (code.map(|folder| code_in(&repository().join(folder))).concat(), read(&repository().join("docs/rights.md")));
@@ -69,6 +62,37 @@ fn the_rules_of_rights_name_tests_that_exist() {
     let tests: Vec<_> = cells.flat_map(|cell| cell.split('`').skip(1).step_by(2)).collect();
     assert!(tests.len() > 50, "{tests:?}");
     assert_none(tests.into_iter().filter(|test| !code.contains(&format!("fn {test}()"))).map(str::to_owned).collect());
+}
+
+/// `just long` runs ignored tests named `long_…`, `just nightly` those named `nightly_…`, and `just integration` all others.
+#[test]
+fn no_test_is_skipped_silently() {
+    let mut wrong = Vec::new();
+    for file in rust_files(repository()).into_iter().filter(|file| !file.ends_with(file!())) {
+        let (text, name) = (read(&file), file.strip_prefix(repository()).expect("it is inside").display().to_string());
+        for ignored in text.split("#[ignore").skip(1) {
+            let (reason, rest) = ignored.split_once('\n').expect("a test follows");
+            let test = rest.split_once("fn ").and_then(|(_, rest)| rest.split('(').next()).expect("a test follows");
+            let recipe = ["long", "nightly"].into_iter().find(|recipe| test.contains(&format!("{recipe}_")));
+            let recipe = recipe.unwrap_or("integration");
+            if !reason.ends_with(&format!("just {recipe}\"]")) {
+                wrong.push(format!("{name}: by its name, {test} needs #[ignore = \"…: just {recipe}\"]"));
+            }
+        }
+        let prints_skip = |line: &str| line.contains("println!") && line.to_lowercase().contains("\"skip");
+        if !name.starts_with("benches") && text.lines().any(prints_skip) {
+            wrong.push(format!("{name}: report a skip with vestibule_servers::skip_test"));
+        }
+    }
+    assert_none(wrong);
+}
+
+fn rust_files(path: &Path) -> Vec<PathBuf> {
+    match fs::read_dir(path) {
+        Ok(_) if path.ends_with("target") || path.ends_with(".git") => Vec::new(),
+        Ok(entries) => entries.flatten().flat_map(|entry| rust_files(&entry.path())).collect(),
+        Err(_) => Vec::from_iter(path.extension().filter(|ending| *ending == "rs").map(|_| path.to_owned())),
+    }
 }
 
 #[test]

@@ -15,6 +15,12 @@ fn two_tickets_are_small_tagged_and_always_the_same() {
     assert_eq!(file, pdf(&usual()).unwrap());
     assert!(String::from_utf8_lossy(&file).contains("pdfuaid:part"));
     assert!(String::from_utf8_lossy(&file).contains("/Alt (Entry code)"));
+}
+
+#[test]
+#[ignore = "needs poppler: just integration"]
+fn a_pdf_reader_finds_title_pages_and_tags() {
+    let file = pdf(&usual()).unwrap();
     let Some(info) = text(&file, "pdfinfo", &["FILE"]) else { return };
     for expected in ["Title: Your tickets", "Tagged: yes", "Pages: 2", "595 x 792"] {
         assert!(info.contains(expected), "{expected} is not in {info}");
@@ -26,6 +32,7 @@ fn two_tickets_are_small_tagged_and_always_the_same() {
 }
 
 #[test]
+#[ignore = "needs poppler and zbar: just integration"]
 fn names_come_back_as_text() {
     let names = [
         "Zoë Þórsdóttir",
@@ -48,6 +55,7 @@ fn names_come_back_as_text() {
 }
 
 #[test]
+#[ignore = "needs poppler and zbar: just integration"]
 fn a_poor_print_scans() {
     let file = pdf(&usual()).unwrap();
     let Some(mut page) = Picture::of(&file, 75) else { return };
@@ -63,6 +71,7 @@ fn a_poor_print_scans() {
 }
 
 #[test]
+#[ignore = "needs poppler and zbar: just integration"]
 fn the_picture_is_small_and_scans() {
     let file = code_png(&code(7)).unwrap();
     assert!(file.len() < 1_500, "{} bytes", file.len());
@@ -71,7 +80,8 @@ fn the_picture_is_small_and_scans() {
 }
 
 #[test]
-fn long_texts_keep_off_the_code_and_the_margins() {
+#[ignore = "needs poppler and zbar: just integration"]
+fn overlong_texts_keep_off_the_code_and_the_margins() {
     let Some(plain) = Picture::of(&pdf(&usual()).unwrap(), 72) else { return };
     for (name, word) in [("long", "Wolfgang Amadeus "), ("wide", "W"), ("arabic", "محمد حسن ")] {
         let long: String = word.chars().cycle().take(200).collect();
@@ -90,6 +100,7 @@ fn long_texts_keep_off_the_code_and_the_margins() {
 }
 
 #[test]
+#[ignore = "needs poppler and zbar: just integration"]
 fn a_name_and_a_title_of_200_letters_are_whole() {
     let mut sheets = Sheets { show: "Q".repeat(200), notes: Vec::new(), ..usual() };
     sheets.tickets.truncate(1);
@@ -216,7 +227,7 @@ fn run(file: &[u8], program: &str, arguments: &[&str]) -> Option<Vec<u8>> {
     let arguments =
         arguments.iter().map(|&argument| if argument == "FILE" { path.as_os_str() } else { argument.as_ref() });
     let Ok(output) = Command::new(program).args(arguments).output() else {
-        println!("SKIPPED: {program} is not installed");
+        vestibule_servers::skip_test(format!("{program} is not installed"));
         return None;
     };
     assert!(output.status.success(), "{program}: {}", String::from_utf8_lossy(&output.stderr));

@@ -1,4 +1,4 @@
-//! A cluster that the last released version has made grows while it sells, and loses all nodes that it began with.
+//! A cluster that the second release, which could not add groups, has made grows while it sells, and loses all nodes that it began with.
 
 use crate::buyers::Crowd;
 use crate::coming_and_going::{operate, remove, votes_of};
@@ -11,10 +11,7 @@ use std::time::Duration;
 fn three_nodes_and_two_groups_become_six_and_twelve_while_they_sell() {
     let _turn = turn();
     let root = tempfile::tempdir().expect("a temporary directory");
-    let program = match released::program(root.path()) {
-        Ok(program) => program,
-        Err(reason) => return eprintln!("SKIPPED: {reason}; the growth of a released cluster was NOT tested"),
-    };
+    let Some(program) = released::SECOND.program(root.path()) else { return };
     let mut cluster = Cluster::start_with_groups(&program, 3, 2, 2);
     let token = cluster.token();
     let first = cluster.sell_arena(&token, 15_000);

@@ -118,7 +118,7 @@ fn a_gateway_that_does_not_reach_the_leader_sells_on() {
     let network = match Network::lay() {
         Ok(network) => network,
         Err(reason) => {
-            eprintln!("SKIPPED: no network namespaces can be made here ({reason}); detours were NOT tested");
+            vestibule_servers::skip_test(format!("no network namespace can be created: {reason}"));
             return;
         }
     };
@@ -154,7 +154,7 @@ fn a_minority_refuses_the_majority_goes_on_and_both_meet_again() {
     let network = match Network::lay() {
         Ok(network) => network,
         Err(reason) => {
-            eprintln!("SKIPPED: no network namespaces can be made here ({reason}); partitions were NOT tested");
+            vestibule_servers::skip_test(format!("no network namespace can be created: {reason}"));
             return;
         }
     };

@@ -64,12 +64,12 @@ fn what_was_acknowledged_outlives_a_power_cut_of_all_nodes() {
     let disk = match Disk::make() {
         Ok(disk) => disk,
         Err(reason) => {
-            eprintln!("SKIPPED: an image cannot be mounted here ({reason}); power cuts were NOT tested");
+            vestibule_servers::skip_test(format!("no disk image can be mounted: {reason}"));
             return;
         }
     };
     if let Err(reason) = run(&["perl", "-v"]) {
-        eprintln!("SKIPPED: nothing to cut the power with ({reason}); power cuts were NOT tested");
+        vestibule_servers::skip_test(format!("Perl is not available: {reason}"));
         return;
     }
     let mut cluster = Cluster::with_data_at(3, 2, disk.mount.clone());

@@ -66,7 +66,7 @@ fn a_slow_disk_of_one_follower_slows_nobody_and_ends_nobody() {
     let probe = vestibule_with_slow_disk(Duration::from_millis(1), &["--version"]).output();
     let works = probe.as_ref().is_ok_and(|output| output.status.success());
     if !works {
-        eprintln!("SKIPPED: strace cannot slow a process's disk down here ({probe:?}); a slow disk was NOT tested");
+        vestibule_servers::skip_test(format!("strace cannot delay system calls: {probe:?}"));
         return;
     }
     let mut cluster = Cluster::without_nodes(3, 2, &["--segment-mib", "4", "--ballast-mib", "1"]);

@@ -1,4 +1,4 @@
-//! A cluster of the last released version is upgraded to the program under test, one process after the other, while it
+//! A cluster of each released version is upgraded to the program under test, one process after the other, while it
 //! sells.
 
 use crate::buyers::Crowd;
@@ -9,7 +9,7 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::{Duration, Instant};
-use vestibule_engine::GroupId;
+use vestibule_engine::{GroupId, LEVEL_MAX};
 use vestibule_raft::checkpoint::Checkpoints;
 use vestibule_raft::data::DataDir;
 use vestibule_raft::seams::{Spawner, SystemIds, ThreadSpawner};
@@ -28,13 +28,24 @@ enum Part {
 }
 
 #[test]
-fn the_released_cluster_is_replaced_while_it_sells() {
+fn a_cluster_of_the_first_release_is_upgraded_while_it_sells() {
+    upgrade_from(released::FIRST);
+}
+
+#[test]
+fn a_cluster_of_the_second_release_is_upgraded_while_it_sells() {
+    upgrade_from(released::SECOND);
+}
+
+#[test]
+fn a_cluster_of_the_third_release_is_upgraded_while_it_sells() {
+    upgrade_from(released::THIRD);
+}
+
+fn upgrade_from(release: released::Release) {
     let _turn = turn();
     let root = tempfile::tempdir().expect("a temporary directory");
-    let program = match released::program(root.path()) {
-        Ok(program) => program,
-        Err(reason) => return eprintln!("SKIPPED: {reason}; an upgrade was NOT tested"),
-    };
+    let Some(program) = release.program(root.path()) else { return };
     // Over the rounds, each node is first once and last once. The last one is alone with its version.
     for round in 0..often(1, 3) {
         let node = |number: usize| Part::Node((number + round) % 3 + 1);
@@ -46,10 +57,7 @@ fn the_released_cluster_is_replaced_while_it_sells() {
 fn either_version_takes_checkpoints_of_the_other() {
     let _turn = turn();
     let root = tempfile::tempdir().expect("a temporary directory");
-    let program = match released::program(root.path()) {
-        Ok(program) => program,
-        Err(reason) => return eprintln!("SKIPPED: {reason}; checkpoints of another version were NOT tested"),
-    };
+    let Some(program) = released::LAST.program(root.path()) else { return };
     let mut cluster = Cluster::start_version(&program, 3, 1, &["--segment-mib", "1", "--ballast-mib", "1"]);
     let token = cluster.token();
     eventually("the log no longer has everything", || {
@@ -146,7 +154,7 @@ fn replace_all(released: &Path, order: &[Part]) {
     // The old program cannot read this data. It says so, and changes nothing.
     cluster.go_on_with(released);
     let says = cluster.start_in_vain(1);
-    assert!(says.contains("vestibule-data 4"), "{says}");
+    assert!(says.contains(&format!("vestibule-data {}", LEVEL_MAX + 1)), "{says}");
     assert!(states(&cluster.node_data(1), 1) == first);
 }
 

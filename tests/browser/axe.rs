@@ -5,15 +5,12 @@ use std::sync::OnceLock;
 
 /// The script, from the file that `VESTIBULE_AXE` names. Without it the check is skipped, with a message.
 fn script() -> Option<&'static str> {
-    static SCRIPT: OnceLock<Option<String>> = OnceLock::new();
-    let read = || match std::env::var("VESTIBULE_AXE") {
-        Ok(path) => Some(std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))),
-        Err(_) => {
-            eprintln!("SKIPPED: VESTIBULE_AXE names no axe.min.js; whether everybody can use the pages was NOT tested");
-            None
-        }
+    static SCRIPT: OnceLock<String> = OnceLock::new();
+    let Ok(path) = std::env::var("VESTIBULE_AXE") else {
+        vestibule_servers::skip_test("only its accessibility check, because VESTIBULE_AXE does not name axe.min.js");
+        return None;
     };
-    SCRIPT.get_or_init(read).as_deref()
+    Some(SCRIPT.get_or_init(|| std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))))
 }
 
 /// Demands that axe finds nothing on the page that a window shows.

@@ -1,14 +1,15 @@
 //! An operator watches the nodes, drains one and takes it back, by keyboard.
 
+use crate::driver::Driver;
 use crate::driver::ENTER;
 use crate::support::{Cluster, eventually, turn};
-use crate::{DESK, axe, driver, go_to, sign_in};
+use crate::{DESK, axe, go_to, sign_in};
 use serde_json::json;
 
 #[test]
 fn the_cluster_is_watched_and_changed_by_keyboard() {
     let _turn = turn();
-    let Some(driver) = driver("the page of the cluster") else { return };
+    let Some(driver) = Driver::start() else { return };
     let mut cluster = Cluster::start(4, 1);
     let window = driver.window(DESK.0, DESK.1);
     sign_in(&window, &cluster, &["--admin"]);

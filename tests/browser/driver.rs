@@ -6,6 +6,7 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
+use vestibule_servers::find_program;
 
 /// The key under which WebDriver names an element.
 const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
@@ -22,25 +23,20 @@ pub(crate) struct Driver {
 }
 
 impl Driver {
-    /// Starts it, or says why there is none.
-    pub(crate) fn start() -> Result<Self, String> {
-        let found = |program: &str| {
-            let answer = Command::new(program).arg("--version").output().map_err(|error| error.to_string());
-            answer.and_then(|output| output.status.success().then_some(()).ok_or_else(|| output.status.to_string()))
-        };
-        found("chromium").map_err(|why| format!("no chromium on PATH ({why})"))?;
-        found("chromedriver").map_err(|why| format!("no chromedriver on PATH ({why})"))?;
-        let mut process = Command::new("chromedriver")
+    /// Starts chromedriver. The test is skipped if it or Chromium is not installed, and fails for any other reason.
+    pub(crate) fn start() -> Option<Self> {
+        find_program("chromium", "run `apt-get install chromium`")?;
+        let mut process = Command::new(find_program("chromedriver", "run `apt-get install chromium-driver`")?)
             .arg("--port=0")
             .stdout(Stdio::piped())
             .stderr(Stdio::null())
             .spawn()
-            .map_err(|error| error.to_string())?;
+            .expect("chromedriver starts");
         let lines = BufReader::new(process.stdout.take().expect("it is read once")).lines();
         let port = lines
             .map_while(Result::ok)
             .find_map(|line| line.split_once("successfully on port ")?.1.trim_end_matches('.').parse().ok());
-        Ok(Self { process, port: port.expect("chromedriver says where it listens") })
+        Some(Self { process, port: port.expect("chromedriver says where it listens") })
     }
 
     /// A window of its own, with cookies of its own.

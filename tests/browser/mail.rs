@@ -1,8 +1,9 @@
 //! From the checkout to the door: the mail in a real server, its PDF, and the code in the picture of each page.
 
+use crate::driver::Driver;
 use crate::support::relay::{Relay, mail_table};
 use crate::support::{Cluster, ask, eventually, files, turn};
-use crate::{DESK, KEPT, PHONE, address, driver, pay, see_tickets};
+use crate::{DESK, KEPT, PHONE, address, pay, see_tickets};
 use aws_lc_rs::signature::{ED25519, UnparsedPublicKey};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -16,7 +17,7 @@ use vestibule_servers::{SmtpServer, find_program};
 #[test]
 fn the_mail_of_a_buyer_has_tickets_that_a_door_accepts() {
     let _turn = turn();
-    let Some(driver) = driver("the mail with the tickets") else { return };
+    let Some(driver) = Driver::start() else { return };
     let Some(_) = find_program("pdftoppm", "run `apt-get install poppler-utils`") else { return };
     let Some(_) = find_program("zbarimg", "run `apt-get install zbar-tools`") else { return };
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");

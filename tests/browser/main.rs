@@ -30,11 +30,6 @@ const KEPT: &str = ".basket .timer";
 /// Pays at once, without a page of the provider.
 const TEST_CARD: &str = "input[value=tok_ok]";
 
-/// Starts the driver of browsers. Without one the test is skipped, with a message.
-fn driver(what: &str) -> Option<Driver> {
-    Driver::start().map_err(|why| eprintln!("SKIPPED: {why}; {what} was NOT tested")).ok()
-}
-
 /// The address at which a showtime is sold.
 fn address(cluster: &Cluster, showtime: &str) -> String {
     format!("{}/showtimes/{showtime}", cluster.urls()[0])
@@ -98,7 +93,7 @@ fn see_tickets(window: &Window<'_>, tickets: usize) {
 #[test]
 fn a_buyer_waits_is_called_and_comes_from_the_map_to_the_ticket() {
     let _turn = turn();
-    let Some(driver) = driver("the way from the line to the ticket") else { return };
+    let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     // There is room for one buyer, so the second one waits.
     let showtime = cluster.sell(&cluster.token(), &["--max-active", "1"]);
@@ -161,7 +156,7 @@ fn a_buyer_waits_is_called_and_comes_from_the_map_to_the_ticket() {
 #[test]
 fn of_two_who_want_one_seat_the_second_is_told() {
     let _turn = turn();
-    let Some(driver) = driver("two buyers who want one seat") else { return };
+    let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
     let wanted = "label:has(> input[value='Stalls-C-11'])";
@@ -186,7 +181,7 @@ fn of_two_who_want_one_seat_the_second_is_told() {
 #[test]
 fn the_keyboard_alone_buys_a_ticket() {
     let _turn = turn();
-    let Some(driver) = driver("buying by keyboard") else { return };
+    let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     cluster.sell(&cluster.token(), &["--method", "passthrough"]);
     let window = driver.window(DESK.0, DESK.1);
@@ -223,7 +218,7 @@ fn go_to(window: &Window<'_>, selector: &str, key: char) {
 #[test]
 fn a_leader_killed_between_hold_and_payment_costs_no_seat() {
     let _turn = turn();
-    let Some(driver) = driver("a leader that dies in the middle of a purchase") else { return };
+    let Some(driver) = Driver::start() else { return };
     let mut cluster = Cluster::start(3, 1);
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
     let window = driver.window(PHONE.0, PHONE.1);
@@ -239,7 +234,7 @@ fn a_leader_killed_between_hold_and_payment_costs_no_seat() {
 #[test]
 fn a_page_that_waits_sees_its_times_move() {
     let _turn = turn();
-    let Some(driver) = driver("a postponed sale") else { return };
+    let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     let token = cluster.token();
     let call = |method: &str, path: &str, body: serde_json::Value| -> serde_json::Value {

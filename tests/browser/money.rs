@@ -1,8 +1,9 @@
 //! Money in a real Chromium: to a provider's page and back, a transfer, and the books.
 
+use crate::driver::Driver;
 use crate::driver::Window;
 use crate::support::{Cluster, eventually, turn};
-use crate::{DESK, KEPT, PHONE, address, axe, driver, see_tickets, sign_in};
+use crate::{DESK, KEPT, PHONE, address, axe, see_tickets, sign_in};
 
 /// Takes two seats, and fills in the checkout.
 fn check_out(window: &Window<'_>, page: &str, way: &str) {
@@ -25,7 +26,7 @@ fn check_out(window: &Window<'_>, page: &str, way: &str) {
 #[test]
 fn one_buyer_pays_on_a_page_and_one_by_transfer_and_the_books_have_both() {
     let _turn = turn();
-    let Some(driver) = driver("paying on a page and by transfer") else { return };
+    let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
     let (site, page) = (cluster.urls()[0].clone(), address(&cluster, &showtime));

@@ -2,7 +2,7 @@
 
 use crate::driver::{Driver, ENTER, SPACE};
 use crate::support::{Cluster, eventually, turn};
-use crate::{DESK, KEPT, PHONE, address, axe, driver, go_to, pay, sign_in};
+use crate::{DESK, KEPT, PHONE, address, axe, go_to, pay, sign_in};
 
 /// A theatre where somebody has bought two seats.
 fn sold(driver: &Driver) -> (Cluster, String) {
@@ -20,7 +20,7 @@ fn sold(driver: &Driver) -> (Cluster, String) {
 #[test]
 fn an_order_is_found_and_one_of_its_seats_given_back_by_keyboard() {
     let _turn = turn();
-    let Some(driver) = driver("the orders of a house") else { return };
+    let Some(driver) = Driver::start() else { return };
     let (cluster, _) = sold(&driver);
     let office = driver.window(DESK.0, DESK.1);
     sign_in(&office, &cluster, &[]);
@@ -59,7 +59,7 @@ fn an_order_is_found_and_one_of_its_seats_given_back_by_keyboard() {
 #[test]
 fn seats_are_kept_back_by_drawing_and_by_writing() {
     let _turn = turn();
-    let Some(driver) = driver("keeping seats back on the map") else { return };
+    let Some(driver) = Driver::start() else { return };
     let (cluster, showtime) = sold(&driver);
     let path = format!("{}/organiser/showtimes/{showtime}", cluster.urls()[0]);
     let office = driver.window(DESK.0, DESK.1);

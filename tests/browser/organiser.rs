@@ -1,8 +1,9 @@
 //! Organisers in a real Chromium.
 
+use crate::driver::Driver;
 use crate::driver::{ENTER, Window};
 use crate::support::{Cluster, eventually, turn};
-use crate::{DESK, PHONE, axe, driver, go_to, sign_in};
+use crate::{DESK, PHONE, axe, go_to, sign_in};
 use std::path::Path;
 
 /// Fills a field whose keys depend on the browser's language, such as a date.
@@ -22,7 +23,7 @@ fn go_on(window: &Window<'_>, step: &str, own: &str) {
 #[test]
 fn a_sale_is_made_of_a_plan_file_and_its_line_is_paused_while_a_crowd_buys() {
     let _turn = turn();
-    let Some(driver) = driver("making a sale in the browser") else { return };
+    let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     let window = driver.window(DESK.0, DESK.1);
     sign_in(&window, &cluster, &[]);

@@ -1,8 +1,9 @@
 //! What only a browser with scripts can do: passkeys, and the proof of work.
 
+use crate::driver::Driver;
 use crate::support::relay::{Relay, mail_table};
 use crate::support::{Cluster, eventually, turn};
-use crate::{DESK, KEPT, axe, choose_on_map, driver};
+use crate::{DESK, KEPT, axe, choose_on_map};
 use mail_parser::MessageParser;
 use serde_json::json;
 use vestibule_servers::SmtpServer;
@@ -10,7 +11,7 @@ use vestibule_servers::SmtpServer;
 #[test]
 fn a_buyer_registers_signs_in_with_a_passkey_and_does_the_work_for_a_sale() {
     let _turn = turn();
-    let Some(driver) = driver("passkeys and the proof of work") else { return };
+    let Some(driver) = Driver::start() else { return };
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let Some(smtp) = runtime.block_on(SmtpServer::start()) else { return };
     let (cluster, site) = Cluster::start_at_localhost();

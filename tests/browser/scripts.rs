@@ -1,6 +1,7 @@
 //! Runs the scripts' own tests: `web/tests/browser`.
 
-use crate::{DESK, driver};
+use crate::DESK;
+use crate::driver::Driver;
 use axum::Router;
 use axum::extract::Path;
 use axum::http::{StatusCode, header};
@@ -25,7 +26,7 @@ async fn file(Path(path): Path<String>) -> impl IntoResponse {
 
 #[test]
 fn the_scripts_pass_their_own_tests() {
-    let Some(driver) = driver("the scripts") else { return };
+    let Some(driver) = Driver::start() else { return };
     let runtime =
         tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a runtime");
     let listener = runtime.block_on(tokio::net::TcpListener::bind("127.0.0.1:0")).expect("a port is free");

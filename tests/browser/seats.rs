@@ -1,7 +1,8 @@
 //! The page of the seats in a real Chromium: what only scripts and styles do.
 
+use crate::driver::Driver;
 use crate::support::{Cluster, ask, eventually, turn};
-use crate::{KEPT, address, axe, driver};
+use crate::{KEPT, address, axe};
 use serde_json::json;
 
 /// A small laptop.
@@ -10,7 +11,7 @@ const LAPTOP: (u32, u32) = (1366, 650);
 #[test]
 fn a_family_with_a_wheelchair_user_chooses_on_a_small_laptop() {
     let _turn = turn();
-    let Some(driver) = driver("the page of the seats") else { return };
+    let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--method", "passthrough"]);

@@ -1,7 +1,8 @@
 //! The page of a simulated run.
 
+use crate::driver::Driver;
 use crate::support::{PROGRAM, turn};
-use crate::{DESK, axe, driver};
+use crate::{DESK, axe};
 use std::path::Path;
 use std::process::Command;
 
@@ -15,9 +16,9 @@ fn the_page_of_a_run_opens_where_it_broke_and_tells_stories() {
     let _turn = turn();
     let simulator = Path::new(PROGRAM).with_file_name("vestibule-sim");
     if !simulator.exists() {
-        return eprintln!("SKIPPED: the simulator is not built; the page of a run was NOT tested");
+        return vestibule_servers::skip_test("the simulator is not built; run `cargo build --bins`");
     }
-    let Some(driver) = driver("the page of a run") else { return };
+    let Some(driver) = Driver::start() else { return };
     let folder = tempfile::tempdir().expect("a folder");
     std::fs::write(folder.path().join("it.txt"), SCENARIO).expect("it can be written");
     let mut explain = Command::new(simulator);

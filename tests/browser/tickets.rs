@@ -1,12 +1,13 @@
 //! Tickets on a phone that has bought nothing, and then has no signal.
 
+use crate::driver::Driver;
 use crate::support::{Cluster, eventually, turn};
-use crate::{DESK, KEPT, PHONE, address, axe, driver, pay, see_tickets};
+use crate::{DESK, KEPT, PHONE, address, axe, pay, see_tickets};
 
 #[test]
 fn tickets_bought_on_a_laptop_open_on_a_phone_without_a_signal() {
     let _turn = turn();
-    let Some(driver) = driver("tickets without a connection") else { return };
+    let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
     let laptop = driver.window(DESK.0, DESK.1);

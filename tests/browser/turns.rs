@@ -1,7 +1,8 @@
 //! What scripts add to waiting and paying: the call on any page, and a checkout that outlasts the connection.
 
+use crate::driver::Driver;
 use crate::support::{Cluster, ask, eventually, turn};
-use crate::{address, axe, driver, join, see_tickets};
+use crate::{address, axe, join, see_tickets};
 use serde_json::json;
 
 /// The window of a small laptop.
@@ -10,7 +11,7 @@ const LAPTOP: (u32, u32) = (1366, 650);
 #[test]
 fn a_buyer_pays_without_a_connection_and_the_next_is_called_on_the_home_page() {
     let _turn = turn();
-    let Some(driver) = driver("the call on other pages, and paying without a connection") else { return };
+    let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     let showtime = cluster.sell(&cluster.token(), &["--max-active", "1"]);
     let (ann, bob) = (driver.window(LAPTOP.0, LAPTOP.1), driver.window(LAPTOP.0, LAPTOP.1));
@@ -67,7 +68,7 @@ fn a_buyer_pays_without_a_connection_and_the_next_is_called_on_the_home_page() {
 #[test]
 fn a_page_that_waits_turns_into_the_cancellation() {
     let _turn = turn();
-    let Some(driver) = driver("a cancellation in the queue") else { return };
+    let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--max-active", "1"]);

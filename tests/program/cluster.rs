@@ -6,7 +6,8 @@ use std::collections::BTreeMap;
 use vestibule_client::{Client, HoldRequest, IdempotencyKey, OrderState, PaymentStatus, Settings, Token};
 
 #[test]
-fn a_rush_goes_on_when_the_leader_is_killed_and_the_node_comes_back() {
+#[ignore = "long: just long"]
+fn long_a_rush_goes_on_when_the_leader_is_killed_and_the_node_comes_back() {
     let mut cluster = Cluster::start(3, 2);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--hold-seconds", "5"]);

@@ -1,6 +1,6 @@
 //! The demo as a user runs it: one process, nothing to install or configure.
 
-use crate::support::{Process, clean_report, eventually, vestibule};
+use crate::support::{Cluster, Process, clean_report, eventually, vestibule};
 use serde_json::Value;
 
 fn ready(demo: &mut Process) -> (String, String, Value) {
@@ -84,8 +84,20 @@ fn sold(url: &str, showtime: &str) -> u64 {
 #[test]
 fn the_run_command_of_the_readme_finds_the_program() {
     let read = |file: &str| std::fs::read_to_string(file).expect("the file is there");
-    assert!(read("README.md").contains("\ncargo run --release "));
+    assert!(read("README.md").contains("\ncargo run  "));
     assert!(read("Cargo.toml").contains("\ndefault-run = \"vestibule\"\n"));
+}
+
+#[test]
+fn version_and_status_show_the_commit() {
+    let version = env!("VESTIBULE_VERSION");
+    assert!(version.starts_with(env!("CARGO_PKG_VERSION")));
+    assert!(version.contains('+') || !std::path::Path::new(".git").exists(), "{version}");
+    let printed = vestibule(&["--version"]).output().expect("the binary runs").stdout;
+    assert_eq!(String::from_utf8_lossy(&printed), format!("vestibule {version}\n"));
+    let cluster = Cluster::start(1, 0);
+    let report = eventually("the node reports", || cluster.status().pop());
+    assert_eq!(report["version"], version);
 }
 
 #[test]

@@ -39,7 +39,7 @@ const FUZZED: [&str; 3] = ["account", "admin", "operator"];
 #[ignore = "long: just long"]
 fn long_no_answer_is_a_500_or_outside_the_description() {
     if Command::new("schemathesis").arg("--version").output().is_err() {
-        return println!("SKIPPED: no schemathesis on PATH; the answers were NOT held against the description");
+        return vestibule_servers::skip_test("schemathesis is not on PATH");
     }
     let is_full = std::env::var("VESTIBULE_SCHEMATHESIS").is_ok_and(|form| form == "full");
     let only = std::env::var("VESTIBULE_CALLER").unwrap_or_default();

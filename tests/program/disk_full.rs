@@ -78,7 +78,7 @@ fn long_a_full_disk_costs_no_sale_and_three_of_them_cost_nothing_but_time() {
     let mut disks = Vec::new();
     for id in 1..=3 {
         let Some(disk) = Tmpfs::mount(cluster.node_data(id), 96) else {
-            eprintln!("SKIPPED: a tmpfs cannot be mounted here (not root?); full disks were NOT tested");
+            vestibule_servers::skip_test("no tmpfs can be mounted; run as root");
             return;
         };
         disks.push(disk);
@@ -130,7 +130,7 @@ fn long_a_full_disk_costs_no_sale_and_three_of_them_cost_nothing_but_time() {
 fn long_a_node_that_is_restarted_on_a_full_disk_takes_part_and_loses_no_checkpoint() {
     let mut cluster = Cluster::without_nodes(3, 1, &["--segment-mib", "1", "--ballast-mib", "8"]);
     let Some(disk) = Tmpfs::mount(cluster.node_data(1), 96) else {
-        eprintln!("SKIPPED: a tmpfs cannot be mounted here (not root?); a restart on a full disk was NOT tested");
+        vestibule_servers::skip_test("no tmpfs can be mounted; run as root");
         return;
     };
     (1..=3).for_each(|id| cluster.start_node(id));

@@ -4,7 +4,10 @@
 mod support;
 
 mod backup;
+#[cfg(feature = "brokers")]
+mod brokers;
 mod cluster;
+mod compatibility;
 mod compose;
 mod demo;
 mod described;

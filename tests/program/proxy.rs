@@ -10,12 +10,9 @@ const UPGRADE: &str = "Upgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocke
                        Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n";
 
 #[test]
+#[ignore = "needs HAProxy: just integration"]
 fn streams_pass_the_proxy_and_requests_go_on_without_a_gateway() {
-    // Debian has it where only root looks for programs.
-    let is_there = |program: &&str| Command::new(program).arg("-v").output().is_ok();
-    let Some(program) = ["haproxy", "/usr/sbin/haproxy"].into_iter().find(is_there) else {
-        return eprintln!("SKIPPED: haproxy is not installed; the proxy was NOT tested");
-    };
+    let Some(program) = vestibule_servers::find_program("haproxy", "run `apt-get install haproxy`") else { return };
     let cluster = Cluster::start(1, 1);
     let addresses = free_addresses(2);
     let (proxy, gateways) = (addresses[0], [cluster.http_address(), addresses[1]]);

@@ -1,32 +1,19 @@
-//! The relay with real servers: bounces, brokers, its metrics, and settings that it refuses.
+//! The relay with real servers: bounces, and settings that it refuses.
 
-use crate::metrics::{documented, figures, health};
 use crate::support::relay::{Relay, mail_table};
-use crate::support::{Cluster, GROUPS, ask, eventually, free_addresses, refusal};
+use crate::support::{Cluster, ask, eventually, free_addresses, refusal};
 use serde_json::{Value, json};
-use time::OffsetDateTime;
-use time::format_description::well_known::Rfc3339;
 use tokio::runtime::Runtime;
 use vestibule_client::{BestSeats, Client, HoldRequest, Settings};
-use vestibule_servers::{AnyBroker, BrokerServer, ImapServer, SmtpServer};
-
-/// The events of a sale with one purchase, and what the data of each has besides `showtimeId`.
-const PURCHASE: [(&str, &[&str]); 6] = [
-    ("queue.opened", &[]),
-    ("inventory.hold.created", &["holdId", "userId", "seatIds", "expiresAt"]),
-    ("orders.created", &["orderId", "userId", "seatIds", "total", "currency"]),
-    ("payments.succeeded", &["orderId", "paymentId", "amount", "currency"]),
-    ("inventory.seats.purchased", &["orderId", "seatIds"]),
-    ("orders.completed", &["orderId", "userId", "seatIds", "total", "currency"]),
-];
+use vestibule_servers::{ImapServer, SmtpServer};
 
 /// It has a thread of its own, on which the proxies before the servers run.
-fn runtime() -> Runtime {
+pub(crate) fn runtime() -> Runtime {
     tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a runtime")
 }
 
 /// Buys two seats, and gives the id of the order.
-async fn buy(cluster: &Cluster, showtime: &str, email: &str) -> String {
+pub(crate) async fn buy(cluster: &Cluster, showtime: &str, email: &str) -> String {
     let client = Client::new(cluster.urls(), Settings::default(), 1).expect("a client");
     let access = &client.guest().await.expect("a guest").access_token;
     let best = HoldRequest::Best { best: BestSeats { quantity: 2, ..BestSeats::default() } };
@@ -53,6 +40,7 @@ fn sign_in(cluster: &Cluster) -> String {
 }
 
 #[test]
+#[ignore = "needs mail servers: just integration"]
 fn bounces_are_shown_beside_their_orders_and_a_forged_one_is_not() {
     let runtime = runtime();
     let Some(smtp) = runtime.block_on(SmtpServer::start()) else { return };
@@ -94,64 +82,6 @@ fn bounces_are_shown_beside_their_orders_and_a_forged_one_is_not() {
     let page = page(&arrived.0);
     assert!(page.contains(arrived.1) && !page.contains("did not arrive"), "{page}");
     assert_eq!(relay.figure("dead_letters{sink=\"mail\"}"), 0, "only the box office can mend a bounce");
-}
-
-#[test]
-fn brokers_get_cloud_events_and_the_metrics_count_them() {
-    let runtime = runtime();
-    // The client of RabbitMQ needs a runtime when it is dropped.
-    let _inside = runtime.enter();
-    let brokers = runtime.block_on(AnyBroker::start_all());
-    let mut cluster = Cluster::start(1, 1);
-    let tables: String = brokers.iter().map(AnyBroker::table).collect();
-    let mut relay = Relay::start(&cluster, &format!("event_type_prefix = \"example.house\"\n{tables}"));
-    let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
-    let order = runtime.block_on(buy(&cluster, &showtime, "ann@example.org"));
-
-    let (source, mut all) = (format!("{}/showtimes/{showtime}", cluster.urls()[0]), Vec::new());
-    for broker in &brokers {
-        let delivered = format!("delivered_total{{sink=\"broker:{}\"}}", broker.name());
-        eventually("the relay has counted all", || (relay.figure(&delivered) >= PURCHASE.len() as u64).then_some(()));
-        let held = runtime.block_on(broker.held());
-        assert_eq!(held.len(), PURCHASE.len(), "{:?}", held.iter().map(|it| &it.envelope).collect::<Vec<_>>());
-        for (message, (name, fields)) in held.iter().zip(PURCHASE) {
-            let event: Value = serde_json::from_slice(&message.body).expect("JSON");
-            let text = |key: &str| event[key].as_str().unwrap_or_else(|| panic!("no {key} in {event}"));
-            let attributes = ["specversion", "type", "source", "datacontenttype", "partitionkey"].map(text);
-            assert_eq!(attributes, ["1.0", &format!("example.house.{name}"), &source, "application/json", &showtime]);
-            OffsetDateTime::parse(text("time"), &Rfc3339).expect("a time");
-            let data = &event["data"];
-            assert!(data["showtimeId"] == showtime && fields.iter().all(|field| !data[field].is_null()), "{event}");
-            assert!(data["orderId"].is_null() || data["orderId"] == order, "{event}");
-            assert!(!event.to_string().contains("ann@"), "{event}");
-            let envelope = match broker {
-                AnyBroker::Kafka(_) => showtime.clone(),
-                AnyBroker::Nats(_) | AnyBroker::Rabbit(_) => format!("{name} {}", text("id")),
-            };
-            assert!(
-                message.envelope.contains(&format!("{envelope} application/cloudevents+json")),
-                "{}",
-                message.envelope
-            );
-        }
-        all.push(held.into_iter().map(|message| message.body).collect::<Vec<_>>());
-    }
-    assert!(all.is_sorted_by(|one, other| one == other), "all brokers get the same");
-
-    assert!(health(relay.metrics, "live") && health(relay.metrics, "ready"));
-    let before = figures(relay.metrics);
-    assert_eq!(before.of("vestibule_relay_groups_silent"), 0.0);
-    assert_eq!(before.of("vestibule_relay_dead_letters{sink=\"webhooks\"}"), 0.0);
-    assert_eq!(before.of("vestibule_relay_dropped_total{sink=\"webhooks\"}"), 0.0, "an alarm needs the first rise");
-
-    // Without its cluster it is live, is not ready, and still stops when it is asked to.
-    cluster.kill_node(1);
-    eventually("the relay notices", || (!health(relay.metrics, "ready")).then_some(()));
-    assert!(health(relay.metrics, "live"));
-    assert_eq!(relay.figure("groups_silent"), GROUPS);
-    relay.process.signal("TERM");
-    assert!(relay.process.wait().success());
-    assert_eq!(before.names, documented(true), "docs/operations/metrics.md lists other names than the code");
 }
 
 #[test]

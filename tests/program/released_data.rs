@@ -1,7 +1,7 @@
 //! Data of released versions under today's program: it is undamaged, gives the same answers, also once the groups were
 //! raised to today's level, and its log replays to the same state.
 
-use crate::support::released::{FIRST, Release, SECOND};
+use crate::support::released::{FIRST, Release, SECOND, THIRD};
 use crate::support::{Cluster, PATIENCE, ask, eventually, hex, vestibule};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,7 +23,7 @@ use vestibule_raft::seams::{Clock, Connector, SystemIds, TcpConnector, ThreadSpa
 use vestibule_raft::types::Batch;
 use vestibule_raft::wal::{EntryBody, WalGroup};
 
-/// The names that the demos of both releases gave their clusters and organisations.
+/// The names that the demos of all releases gave their clusters and organisations.
 const CLUSTER: &str = "demo";
 const ORGANISATION: &str = "Demo House";
 
@@ -173,30 +173,26 @@ fn ctl(args: &[&str], path: &Path) -> Value {
     serde_json::from_slice(&output.stdout).expect("one line of JSON")
 }
 
-/// The recorded answers, and the calls that gave them. `SHOWTIME` stands for the showtime in the data.
-const ANSWERS: [(&str, &str); 6] = [
-    ("showtime", "/showtimes/SHOWTIME"),
-    ("queue", "/showtimes/SHOWTIME/queue"),
-    ("seats", "/showtimes/SHOWTIME/seats"),
-    ("report", "/showtimes/SHOWTIME/report"),
-    ("orders", "/orders?showtimeId=SHOWTIME"),
-    ("drafts", "/drafts"),
-];
-
 /// Fails if an answer differs from the recorded one.
 fn check_answers(release: Release, world: &World) {
-    let showtime = release.said("showtime").expect("every release said that");
-    let showtime = showtime["showtimeId"].as_str().expect("an id");
     let mut wrong = Vec::new();
-    for (name, path) in ANSWERS {
-        // The first release had no drafts, and its orders were not recorded.
-        let Some(mut then) = release.said(name) else { continue };
+    for (path, mut then) in release.answers() {
         // The speed of the line is measured anew once the group is raised.
         then.as_object_mut().expect("an object").remove("rateAchieved");
-        let today = says(world.http, &world.token, &path.replace("SHOWTIME", showtime));
-        wrong.extend(differences(name, &then, &today));
+        wrong.extend(differences(&path, &then, &says(world.http, &world.token, &path)));
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+/// Signs in to the recorded account with its password, and finds its order.
+fn check_account(recorded: &Value, http: SocketAddr) {
+    let head = "POST /api/v1/auth/login HTTP/1.1\r\nContent-Type: application/json";
+    let answer = eventually("the cluster answers", || {
+        Some(ask(http, head, &recorded["account"].to_string())).filter(|answer| !answer.starts_with("HTTP/1.1 503"))
+    });
+    let session: Value = serde_json::from_str(answer.split_once("\r\n\r\n").expect("a body").1).expect("JSON");
+    let token = session["accessToken"].as_str().unwrap_or_else(|| panic!("{answer}"));
+    assert_eq!(says(http, token, "/account/orders")["items"][0]["orderId"], recorded["accountOrder"]);
 }
 
 /// Opens the data, has all groups raised to today's level, and replays the log.
@@ -220,6 +216,7 @@ fn check_data(release: Release) {
         groups.iter().all(has_risen).then_some(())
     });
     check_answers(release, &world);
+    release.said("answers").inspect(|recorded| check_account(recorded, world.http));
 
     for (group, stored) in groups {
         let (last, state) = eventually("all nodes have applied the whole log", || {
@@ -267,9 +264,10 @@ fn check_backup(release: Release) {
     let root = tempfile::tempdir().expect("a temporary directory");
     let cluster = Cluster::restore(&release.backup(root.path()), "restored", 1);
     let token = cluster.token();
-    for (name, parts) in [("seats", ["counts", "states"]), ("report", ["captured", "categories"])] {
-        let then = without_holds(&release.said(name).expect("every release said that"));
-        let path = format!("/showtimes/{}/{name}", then["showtimeId"].as_str().expect("an id"));
+    let checks = [("/seats", ["counts", "states"]), ("/report", ["captured", "categories"])];
+    for (path, then) in release.answers() {
+        let Some((_, parts)) = checks.iter().find(|(ending, _)| path.ends_with(ending)) else { continue };
+        let then = without_holds(&then);
         let mut wrong = Vec::new();
         let deadline = Instant::now() + PATIENCE;
         while Instant::now() < deadline {
@@ -279,8 +277,9 @@ fn check_backup(release: Release) {
                 break;
             }
         }
-        assert!(wrong.is_empty(), "{wrong:#?}");
+        assert!(wrong.is_empty(), "{path}: {wrong:#?}");
     }
+    release.said("answers").inspect(|recorded| check_account(recorded, cluster.http_address()));
 }
 
 #[test]
@@ -294,6 +293,11 @@ fn data_of_the_second_release_gives_the_same_answers_and_its_log_the_same_state(
 }
 
 #[test]
+fn data_of_the_third_release_gives_the_same_answers_and_its_log_the_same_state() {
+    check_data(THIRD);
+}
+
+#[test]
 fn a_backup_of_the_first_release_makes_another_cluster() {
     check_backup(FIRST);
 }
@@ -301,4 +305,9 @@ fn a_backup_of_the_first_release_makes_another_cluster() {
 #[test]
 fn a_backup_of_the_second_release_makes_another_cluster() {
     check_backup(SECOND);
+}
+
+#[test]
+fn a_backup_of_the_third_release_makes_another_cluster() {
+    check_backup(THIRD);
 }

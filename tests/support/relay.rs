@@ -1,6 +1,6 @@
 //! A relay as a process of its own.
 
-use super::{Cluster, Process, ask, eventually, free_addresses, text};
+use super::{Cluster, Process, ask, eventually, free_addresses, text, vestibule_of};
 use std::collections::BTreeMap;
 use std::net::{SocketAddr, TcpStream};
 
@@ -20,7 +20,7 @@ impl Relay {
         let (nodes, url, address) = (cluster.node_list(), cluster.urls()[0].clone(), metrics.to_string());
         let mut args = vec!["relay", "--nodes", &nodes, "--public-url", &url, "--relay", text(&file)];
         args.extend(["--webhook-hosts", "127.0.0.1", "--metrics", &address]);
-        let mut relay = Self { process: Process::start("relay", &args), metrics };
+        let mut relay = Self { process: Process::spawn("relay", vestibule_of(&cluster.program, &args)), metrics };
         eventually("the relay is ready", || {
             assert!(relay.process.is_running(), "the relay has ended");
             TcpStream::connect(metrics).ok()?;

@@ -1,9 +1,10 @@
-//! Released versions: what they stored, what their APIs said about it, and the program of the last one.
+//! Released versions: what they stored, what their APIs said about it, snapshots of their interfaces, and their programs.
 //!
 //! The stored data lies in `tests/released`, one directory for each release, packed with zstd. Programs are too large for
 //! the repository. They are outside, in the directory `VESTIBULE_SHARED`, or else in `../shared` beside the repository.
 
 use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{File, Permissions};
 use std::io;
 use std::os::unix::fs::PermissionsExt;
@@ -11,15 +12,27 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 /// A release, by its commit.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Release(&'static str);
 
 /// 0.1, with the rules of level 1.
 pub(crate) const FIRST: Release = Release("273088d");
 /// 0.2, with the rules of level 2.
 pub(crate) const SECOND: Release = Release("ccc2cee");
-/// The release that clusters are upgraded from.
-const LAST: Release = SECOND;
+/// 0.2 again, with the rules of level 3.
+pub(crate) const THIRD: Release = Release("4620d53");
+pub(crate) const LAST: Release = THIRD;
+pub(crate) const ALL: [Release; 3] = [FIRST, SECOND, THIRD];
+
+/// The first two releases have a file for each answer. These are the files and their paths. `SHOWTIME` stands for an id.
+const ANSWER_FILES: [(&str, &str); 6] = [
+    ("showtime", "/showtimes/SHOWTIME"),
+    ("queue", "/showtimes/SHOWTIME/queue"),
+    ("seats", "/showtimes/SHOWTIME/seats"),
+    ("report", "/showtimes/SHOWTIME/report"),
+    ("orders", "/orders?showtimeId=SHOWTIME"),
+    ("drafts", "/drafts"),
+];
 
 impl Release {
     fn file(self, name: &str) -> PathBuf {
@@ -36,6 +49,58 @@ impl Release {
     pub(crate) fn said(self, name: &str) -> Option<Value> {
         let text = std::fs::read(self.file(&format!("{name}.json"))).ok()?;
         Some(serde_json::from_slice(&text).expect("JSON"))
+    }
+
+    /// The answers that its API gave to the organiser, by path.
+    pub(crate) fn answers(self) -> BTreeMap<String, Value> {
+        if let Some(mut answers) = self.said("answers") {
+            return serde_json::from_value(answers["asOrganiser"].take()).expect("answers by path");
+        }
+        let showtime = self.said("showtime").expect("every release recorded that");
+        let id = showtime["showtimeId"].as_str().expect("an id");
+        ANSWER_FILES.iter().filter_map(|(name, path)| Some((path.replace("SHOWTIME", id), self.said(name)?))).collect()
+    }
+
+    /// Its OpenAPI document.
+    pub(crate) fn openapi(self) -> Value {
+        serde_json::from_reader(io::BufReader::new(self.unpacked("openapi.json.zst"))).expect("JSON")
+    }
+
+    /// The lines of its snapshot `NAME.txt`.
+    pub(crate) fn lines(self, name: &str) -> BTreeSet<String> {
+        let file = self.file(&format!("{name}.txt"));
+        let text = std::fs::read_to_string(&file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
+        assert!(!text.is_empty(), "{} is empty", file.display());
+        text.lines().map(str::to_owned).collect()
+    }
+
+    /// With `UPDATE_EXPECT`, writes a snapshot that is missing. An existing snapshot is never replaced.
+    pub(crate) fn record_if_missing(self, name: &str, lines: &BTreeSet<String>) {
+        let file = self.file(&format!("{name}.txt"));
+        if std::env::var_os("UPDATE_EXPECT").is_some() && !file.exists() {
+            std::fs::write(file, lines.iter().map(|line| format!("{line}\n")).collect::<String>()).expect("a file");
+        }
+    }
+
+    /// Fails unless the snapshot has exactly these lines.
+    pub(crate) fn assert_snapshot(self, name: &str, lines: &BTreeSet<String>) {
+        self.record_if_missing(name, lines);
+        let snapshot = self.lines(name);
+        assert_eq!(snapshot.symmetric_difference(lines).collect::<Vec<_>>(), [""; 0], "{name} of {}", self.0);
+    }
+
+    /// Fails on any breaking change, except those that a later release made already: `known-changes.txt` lists them.
+    #[track_caller]
+    pub(crate) fn assert_compatible(self, interface: &str, changes: Vec<String>) {
+        let known = if self == LAST { BTreeSet::new() } else { self.lines("known-changes") };
+        let changes = changes.into_iter().map(|change| format!("{interface}: {change}"));
+        let new: Vec<String> = changes.filter(|change| !known.contains(change)).collect();
+        assert!(new.is_empty(), "this breaks programs written for {}:\n{}", self.0, new.join("\n"));
+    }
+
+    /// Unpacks its program into a directory, and returns the path. The test is skipped if the program is not available.
+    pub(crate) fn program(self, directory: &Path) -> Option<PathBuf> {
+        program(self, directory).map_err(vestibule_servers::skip_test).ok()
     }
 
     /// Puts its backup into a directory, and gives the path.
@@ -58,12 +123,11 @@ impl Release {
     }
 }
 
-/// Puts the last released program into a directory, and gives its path. If it is not there, `Err` says so.
-pub(crate) fn program(directory: &Path) -> Result<PathBuf, String> {
+fn program(release: Release, directory: &Path) -> Result<PathBuf, String> {
     if !cfg!(all(target_os = "linux", target_arch = "x86_64")) {
         return Err("the released program is for x86-64 Linux".to_owned());
     }
-    let (mut unpacking, program) = (unpacking()?, directory.join("vestibule"));
+    let (mut unpacking, program) = (unpacking(release)?, directory.join("vestibule"));
     let status = unpacking.stdout(File::create(&program).expect("a file")).status();
     assert!(status.expect("it was there just now").success(), "{unpacking:?}");
     // A program that is still open for writing cannot be started.
@@ -73,12 +137,12 @@ pub(crate) fn program(directory: &Path) -> Result<PathBuf, String> {
     if runs { Ok(program) } else { Err("the released program does not run here".to_owned()) }
 }
 
-/// A command that prints the last released program, which is packed with xz.
-fn unpacking() -> Result<Command, String> {
+/// A command that prints a released program, which is packed with xz.
+fn unpacking(release: Release) -> Result<Command, String> {
     const PYTHON: &str = "import lzma, shutil, sys; shutil.copyfileobj(lzma.open(sys.argv[1]), sys.stdout.buffer)";
     let beside = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared");
     let shared = std::env::var_os("VESTIBULE_SHARED").map_or_else(beside, PathBuf::from);
-    let packed = shared.join("data/released").join(LAST.0).join("vestibule.xz");
+    let packed = shared.join("data/released").join(release.0).join("vestibule.xz");
     if !packed.is_file() {
         return Err(format!("{} is not there", packed.display()));
     }

@@ -211,8 +211,8 @@ async fn nobody_there_stops_a_rush_before_it_starts() {
 
 /// Measures the load generator itself: run with `--release --ignored --nocapture`.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "takes a minute"]
-async fn ten_thousand_buyers_in_an_arena() {
+#[ignore = "takes a minute: just nightly"]
+async fn nightly_ten_thousand_buyers_in_an_arena() {
     let settings = Settings { seats: 20_000, calls_per_ms: 2.0, active_max: 500, ..Settings::default() };
     let seller = Seller::start(settings).await;
     let options = RushOptions { concurrency: 200, abandon: 0.1, decline: 0.05, ..options(10_000) };

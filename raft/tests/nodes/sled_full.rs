@@ -84,9 +84,10 @@ fn count(store: &SledStore) -> usize {
 }
 
 #[test]
+#[ignore = "needs root: just integration"]
 fn a_full_disk_costs_a_database_and_nothing_else() {
     let Some(disk) = Tmpfs::mount(64) else {
-        eprintln!("SKIPPED: a tmpfs cannot be mounted here (not root?); sled on a full disk was NOT tested");
+        vestibule_servers::skip_test("no tmpfs can be mounted; run as root");
         return;
     };
     let (tell, told) = std::sync::mpsc::channel();

@@ -66,6 +66,7 @@ async fn read(inbox: &Inbox, is_noted: bool) -> (usize, Vec<Bounce>) {
 }
 
 #[tokio::test]
+#[ignore = "needs mail servers: just integration"]
 async fn a_mail_arrives_as_it_was_written() {
     let Some(server) = SmtpServer::start().await else { return };
     let mail = mail("ann@bücher.example");
@@ -92,6 +93,7 @@ async fn a_mail_arrives_as_it_was_written() {
 }
 
 #[tokio::test]
+#[ignore = "needs mail servers: just integration"]
 async fn typed_text_makes_no_header_and_no_recipient() {
     let Some(server) = SmtpServer::start().await else { return };
     let smtp = smtp(server.port(), PLAIN);
@@ -121,6 +123,7 @@ async fn typed_text_makes_no_header_and_no_recipient() {
 }
 
 #[tokio::test]
+#[ignore = "needs mail servers: just integration"]
 async fn a_refusal_says_what_to_do_next() {
     let Some(server) = SmtpServer::start().await else { return };
     let smtp = smtp(server.port(), PLAIN);
@@ -134,6 +137,7 @@ async fn a_refusal_says_what_to_do_next() {
 }
 
 #[tokio::test]
+#[ignore = "needs mail servers: just integration"]
 async fn tls_needs_a_trusted_server_and_the_right_password() {
     let (certificate, key, file) = certificate();
     let Some(server) = SmtpServer::start_secured(&certificate, &key).await else { return };
@@ -224,6 +228,7 @@ async fn the_reply_to_a_dropped_send_is_not_taken_for_the_next() {
 }
 
 #[tokio::test]
+#[ignore = "needs mail servers: just integration"]
 async fn a_bounce_is_read_until_it_is_noted_and_other_mail_stays_unread() {
     let (Some(sent), Some(server)) = (SmtpServer::start().await, ImapServer::start().await) else { return };
     let mut mail = mail("ann@mail.example");
@@ -247,6 +252,7 @@ async fn a_bounce_is_read_until_it_is_noted_and_other_mail_stays_unread() {
 }
 
 #[tokio::test]
+#[ignore = "needs mail servers: just integration"]
 async fn the_mailbox_is_read_over_tls() {
     let (certificate, key, file) = certificate();
     let Some(server) = ImapServer::start_secured(&certificate, &key).await else { return };

@@ -155,6 +155,7 @@ mod tests {
 
     /// A piece that is no whole expression applies, and then the copy cannot be built.
     #[test]
+    #[ignore = "needs rustfmt: just integration"]
     fn what_bugs_make_of_a_file_is_rust() {
         use std::io::Write;
         use std::process::{Command, Stdio};
@@ -162,7 +163,9 @@ mod tests {
         for (file, text) in patch::bent_files(&root, &bugs()).into_iter().flatten() {
             let mut parser = Command::new("rustfmt");
             parser.args(["--edition", "2024"]).stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::piped());
-            let Ok(mut parser) = parser.spawn() else { return eprintln!("SKIPPED: no rustfmt; bugs were NOT parsed") };
+            let Ok(mut parser) = parser.spawn() else {
+                return vestibule_servers::skip_test("rustfmt is not installed");
+            };
             // One that has ended early says why below.
             let _ = parser.stdin.take().expect("it is piped").write_all(text.as_bytes());
             let said = String::from_utf8_lossy(&parser.wait_with_output().expect("it ends").stderr).into_owned();

@@ -21,7 +21,10 @@ pub(crate) struct Args {
     /// How many seeds.
     #[arg(long, default_value_t = 60, value_parser = clap::value_parser!(u64).range(1..))]
     seeds: u64,
-    /// The first of them. A folder that has been played into goes on with its own next one.
+    /// Plays further seeds, up to this many in all, until every kind of fault and call has occurred.
+    #[arg(long, conflicts_with_all = ["into", "scenario"])]
+    seeds_max: Option<u64>,
+    /// The first seed. A folder that has been played into goes on with its own next one.
     #[arg(long, default_value_t = 1)]
     first: u64,
     /// How many are played at once.
@@ -53,6 +56,8 @@ pub(crate) struct Args {
 const COMPLETE_MIN: u64 = 60;
 /// This many seeds in a row target every edge twice.
 const EDGES_MIN: u64 = 2 * EDGE_EVERY * EDGES.len() as u64;
+/// With `--seeds-max`, seeds are added this many at a time.
+const SEEDS_ADDED: u64 = 10;
 /// Without a terminal, a line is printed after this many seeds.
 const LINE_EVERY: u64 = 10;
 /// Calls over HTTP that must be answered at least once.
@@ -162,7 +167,14 @@ pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
             }
         }
         if playing.is_empty() {
-            break;
+            let room = args.seeds_max.unwrap_or(0).saturating_sub(totals.of).min(SEEDS_ADDED);
+            if room == 0 || !seeds.is_empty() || !totals.failures.is_empty() || totals.missing().is_empty() {
+                break;
+            }
+            totals.bar.suspend(|| say!("{room} more seeds, for: {}", totals.missing().join(", ")));
+            seeds.end = seeds.end.saturating_add(room);
+            totals.of += room;
+            totals.bar.set_length(totals.of);
         }
         let mut left = Vec::new();
         for (seed, one) in playing {

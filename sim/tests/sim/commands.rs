@@ -56,7 +56,8 @@ fn buyers_with_a_name_do_what_they_are_told() {
 }
 
 #[test]
-fn a_failure_tells_its_time_and_faults_and_shrinks_to_its_cause() {
+#[ignore = "long: just long"]
+fn long_a_failure_tells_its_time_and_faults_and_shrinks_to_its_cause() {
     let folder = with_scenario(
         "at 0.2 s: node 1 hangs for 200 ms
          at 0.5 s: node 2 is killed for 5 s

@@ -2,6 +2,7 @@
 
 mod checkpoints;
 mod commands;
+mod flags;
 mod seeds;
 mod wal_disk_full;
 mod wal_power_cut;

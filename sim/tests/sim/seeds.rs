@@ -1,4 +1,4 @@
-//! A seed played twice, by the binary. `just sim` plays the scenarios, with an optimised one.
+//! The exit status of the binary. `just sim` runs seeds and scenarios, and checks that they are deterministic.
 
 use std::process::Command;
 
@@ -12,11 +12,6 @@ fn sim(args: &[&str]) -> Result<(), String> {
             String::from_utf8_lossy(&output.stderr)
         )),
     }
-}
-
-#[test]
-fn one_seed_is_one_run() {
-    sim(&["meta", "--seeds", "1", "--first", "4"]).unwrap_or_else(|error| panic!("{error}"));
 }
 
 #[test]

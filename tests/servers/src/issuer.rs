@@ -1,6 +1,7 @@
 //! A real issuer of OpenID Connect: the certified package `oidc-provider`, set up by `issuer.mjs`.
 
-use crate::process::{Process, find_program, free_port, skip};
+use crate::process::{Process, find_program, free_port};
+use crate::skips::skip;
 use std::process::Command;
 use tempfile::TempDir;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};

@@ -1,7 +1,7 @@
 //! Real mail servers, brokers and an issuer of OpenID Connect for tests, and the troubles that they can have.
 //!
 //! Each server has a fresh directory and free ports on loopback, and ends when it is dropped. Where its program is not
-//! installed, `start` says so and gives `None`. With `VESTIBULE_SERVERS=required` it panics instead, so CI skips nothing.
+//! installed, `start` reports that with [`skip_test`] and returns `None`.
 //!
 //! `process`: runs a program. `trouble`: what can go wrong. `proxy`: stands before a server and makes trouble for it.
 //! `brokers`, behind the feature of that name: NATS, RabbitMQ and Kafka.
@@ -14,6 +14,7 @@ mod imap;
 mod issuer;
 mod process;
 mod proxy;
+mod skips;
 mod smtp;
 mod trouble;
 
@@ -23,7 +24,8 @@ pub use fake_endpoint::{FakeEndpoint, FakeHook};
 pub use fake_smtp::{FakeMail, FakeSmtp};
 pub use imap::ImapServer;
 pub use issuer::Issuer;
-pub use process::{Process, find_program, free_port, skip, wait_until};
+pub use process::{Process, find_program, free_port, wait_until};
 pub use proxy::Proxy;
+pub use skips::{skip, skip_test};
 pub use smtp::{Received, SmtpServer};
 pub use trouble::Trouble;

@@ -1,7 +1,7 @@
 //! Runs a server's program, and ends it with all its children.
 
+use crate::skips::skip;
 use std::fs::File;
-use std::io::Write;
 use std::net::Ipv4Addr;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
@@ -71,14 +71,6 @@ pub fn find_program(name: &str, how_to_install: &str) -> Option<PathBuf> {
         skip(name, how_to_install);
     }
     found
-}
-
-/// Says that a test is skipped because something is not installed. Panics if `VESTIBULE_SERVERS` is `required`.
-pub fn skip(name: &str, how_to_install: &str) {
-    let missing = format!("{name} is not installed; {how_to_install}");
-    assert!(std::env::var_os("VESTIBULE_SERVERS").is_none_or(|value| value != "required"), "{missing}");
-    // Tests hide what `eprintln!` prints unless they fail.
-    let _ = writeln!(std::io::stderr(), "SKIPPED: {missing}");
 }
 
 /// A port of loopback on which nothing listens just now.

@@ -1,6 +1,7 @@
 //! A real SMTP server: Python's aiosmtpd, with the handler in `smtp.py`.
 
-use crate::process::{Process, find_program, free_port, skip};
+use crate::process::{Process, find_program, free_port};
+use crate::skips::skip;
 use std::fs;
 use std::process::Command;
 use tempfile::TempDir;

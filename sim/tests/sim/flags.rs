@@ -1,0 +1,23 @@
+//! The simulator's command line stays compatible with its releases: see `docs/compatibility.md`.
+
+#[path = "../../../tests/support/command_line.rs"]
+mod command_line;
+
+use std::path::Path;
+
+/// The releases with a snapshot. `UPDATE_EXPECT=1` writes a missing one from the current program.
+const RELEASES: [&str; 1] = ["4620d53"];
+
+#[test]
+fn released_flags_and_variables_are_unchanged() {
+    let today = command_line::describe(Path::new(env!("CARGO_BIN_EXE_vestibule-sim")));
+    for release in RELEASES {
+        let file =
+            Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../tests/released/{release}/simulator-flags.txt"));
+        if std::env::var_os("UPDATE_EXPECT").is_some() && !file.exists() {
+            std::fs::write(&file, today.iter().map(|line| format!("{line}\n")).collect::<String>()).expect("a file");
+        }
+        let released = std::fs::read_to_string(file).expect("a snapshot").lines().map(str::to_owned).collect();
+        assert_eq!(command_line::breaking_changes(&released, &today), [""; 0], "{release}");
+    }
+}

@@ -1,0 +1,78 @@
+//! The relay with real brokers. `just brokers` runs this, since it needs the feature `brokers`.
+
+use crate::metrics::{documented, figures, health};
+use crate::relay::{buy, runtime};
+use crate::support::relay::Relay;
+use crate::support::{Cluster, GROUPS, eventually};
+use serde_json::Value;
+use time::OffsetDateTime;
+use time::format_description::well_known::Rfc3339;
+use vestibule_servers::{AnyBroker, BrokerServer};
+
+/// The events of a sale with one purchase, and what the data of each has besides `showtimeId`.
+const PURCHASE: [(&str, &[&str]); 6] = [
+    ("queue.opened", &[]),
+    ("inventory.hold.created", &["holdId", "userId", "seatIds", "expiresAt"]),
+    ("orders.created", &["orderId", "userId", "seatIds", "total", "currency"]),
+    ("payments.succeeded", &["orderId", "paymentId", "amount", "currency"]),
+    ("inventory.seats.purchased", &["orderId", "seatIds"]),
+    ("orders.completed", &["orderId", "userId", "seatIds", "total", "currency"]),
+];
+
+#[test]
+fn brokers_get_cloud_events_and_the_metrics_count_them() {
+    let runtime = runtime();
+    // The client of RabbitMQ needs a runtime when it is dropped.
+    let _inside = runtime.enter();
+    let brokers = runtime.block_on(AnyBroker::start_all());
+    let mut cluster = Cluster::start(1, 1);
+    let tables: String = brokers.iter().map(AnyBroker::table).collect();
+    let mut relay = Relay::start(&cluster, &format!("event_type_prefix = \"example.house\"\n{tables}"));
+    let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
+    let order = runtime.block_on(buy(&cluster, &showtime, "ann@example.org"));
+
+    let (source, mut all) = (format!("{}/showtimes/{showtime}", cluster.urls()[0]), Vec::new());
+    for broker in &brokers {
+        let delivered = format!("delivered_total{{sink=\"broker:{}\"}}", broker.name());
+        eventually("the relay has counted all", || (relay.figure(&delivered) >= PURCHASE.len() as u64).then_some(()));
+        let held = runtime.block_on(broker.held());
+        assert_eq!(held.len(), PURCHASE.len(), "{:?}", held.iter().map(|it| &it.envelope).collect::<Vec<_>>());
+        for (message, (name, fields)) in held.iter().zip(PURCHASE) {
+            let event: Value = serde_json::from_slice(&message.body).expect("JSON");
+            let text = |key: &str| event[key].as_str().unwrap_or_else(|| panic!("no {key} in {event}"));
+            let attributes = ["specversion", "type", "source", "datacontenttype", "partitionkey"].map(text);
+            assert_eq!(attributes, ["1.0", &format!("example.house.{name}"), &source, "application/json", &showtime]);
+            OffsetDateTime::parse(text("time"), &Rfc3339).expect("a time");
+            let data = &event["data"];
+            assert!(data["showtimeId"] == showtime && fields.iter().all(|field| !data[field].is_null()), "{event}");
+            assert!(data["orderId"].is_null() || data["orderId"] == order, "{event}");
+            assert!(!event.to_string().contains("ann@"), "{event}");
+            let envelope = match broker {
+                AnyBroker::Kafka(_) => showtime.clone(),
+                AnyBroker::Nats(_) | AnyBroker::Rabbit(_) => format!("{name} {}", text("id")),
+            };
+            assert!(
+                message.envelope.contains(&format!("{envelope} application/cloudevents+json")),
+                "{}",
+                message.envelope
+            );
+        }
+        all.push(held.into_iter().map(|message| message.body).collect::<Vec<_>>());
+    }
+    assert!(all.is_sorted_by(|one, other| one == other), "all brokers get the same");
+
+    assert!(health(relay.metrics, "live") && health(relay.metrics, "ready"));
+    let before = figures(relay.metrics);
+    assert_eq!(before.of("vestibule_relay_groups_silent"), 0.0);
+    assert_eq!(before.of("vestibule_relay_dead_letters{sink=\"webhooks\"}"), 0.0);
+    assert_eq!(before.of("vestibule_relay_dropped_total{sink=\"webhooks\"}"), 0.0, "an alarm needs the first rise");
+
+    // Without its cluster it is live, is not ready, and still stops when it is asked to.
+    cluster.kill_node(1);
+    eventually("the relay notices", || (!health(relay.metrics, "ready")).then_some(()));
+    assert!(health(relay.metrics, "live"));
+    assert_eq!(relay.figure("groups_silent"), GROUPS);
+    relay.process.signal("TERM");
+    assert!(relay.process.wait().success());
+    assert_eq!(before.names, documented(true), "docs/operations/metrics.md lists other names than the code");
+}
