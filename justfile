@@ -5,8 +5,13 @@ target := env("CARGO_TARGET_DIR", "target")
 default:
     @just --list
 
-# Everything that CI checks, one after the other, and in full: `.ci/run` gives the longest checks smaller numbers.
-ci: fmt-check types unused test long sim loom fuzz guard deny package clippy
+# Everything that CI checks, one after the other. `.ci/run` also installs the tools, and runs some of these in parallel.
+ci: fmt-check clippy types unused features proto-check deny package test integration browser brokers long sim guard loom fuzz
+
+# What does not fit into CI: the tests named `nightly_…`, and the longest checks at full size.
+nightly: && (sim "300") (loom "3") (fuzz "60") bad-days described
+    cargo test --locked --tests -- --ignored nightly_
+    cargo test --locked --lib -- --ignored long_
 
 # Formats the code.
 fmt:
@@ -16,17 +21,31 @@ fmt:
 fmt-check:
     cargo fmt --all --check
 
-# Checks the types in the scripts of the pages, where TypeScript's compiler is on PATH.
+# Checks the types of the pages' scripts and of the Python tools. Needs `tsc` and `mypy`.
 types:
-    if command -v tsc >/dev/null; then tsc --noEmit --project web; else echo "SKIPPED: no tsc; the types were NOT checked"; fi
+    tsc --noEmit --project web
+    mypy --strict --cache-dir {{target}}/mypy tests/compat/*.py
 
-# Lints everything; a warning is a failure.
+# Lints everything; a warning is a failure. It also compiles `tests/compat`, which checks the exported Rust items.
 clippy:
-    cargo clippy --workspace --all-targets --test bad_days --locked -- -D warnings
+    cargo clippy --workspace --all-targets --test bad_days --test browser --features brokers --locked -- -D warnings
 
 # Fails if a crate names a dependency that it does not use.
 unused:
     cargo machete
+
+# Fails if `cargo test` would rebuild a dependency of `cargo run`, or if the shipped binary has a test feature.
+features:
+    .ci/features
+
+# Regenerates the Rust code of the `.proto` files.
+proto:
+    cargo run --locked -q -p vestibule-proto-codegen -- proto/src/generated
+
+# Fails if that code is out of date.
+proto-check:
+    cargo run --locked -q -p vestibule-proto-codegen -- {{target}}/proto
+    diff -r {{target}}/proto proto/src/generated
 
 # Builds all that is tested, as `test` needs it.
 build:
@@ -36,12 +55,26 @@ build:
 test:
     cargo test --locked
 
-# The tests that take too long for that: bad days in a short form, and those whose names begin with `long_`.
-long:
-    cargo test --locked --test bad_days
-    cargo test --locked --tests -- --ignored long_
+# The tests that need more than Rust: mail servers, PDF readers, HAProxy, an OpenID Connect provider, root.
+integration:
+    cargo test --locked --tests -- --ignored --skip long_ --skip nightly_
 
-# Schemathesis against the demo, with many more requests than in `long`. `just described guest` is one caller. Not part of `ci`.
+# The pages in Chromium.
+browser:
+    cargo build --locked --bins
+    cargo test --locked --test browser
+
+# The relay with NATS, Kafka and RabbitMQ.
+brokers:
+    cargo test --locked --features brokers --test brokers
+    cargo test --locked --features brokers --test program brokers::
+
+# The tests named `long_…`, and the chaos and upgrade tests in their short form.
+long $VESTIBULE_RANDOM_COMMANDS="100000":
+    cargo test --locked --tests -- --ignored long_
+    cargo test --locked --features brokers --test bad_days
+
+# Schemathesis against the demo, with many more requests than in `long`. `just described guest` is one caller.
 described $VESTIBULE_CALLER="":
     VESTIBULE_SCHEMATHESIS=full cargo test --locked --test program -- --ignored --nocapture described::
 
@@ -50,11 +83,13 @@ described $VESTIBULE_CALLER="":
 optimised:
     cargo build --release --locked -q -p vestibule-sim -p vestibule-guard --bins
 
-# Simulated clusters: first whether a seed is one run byte for byte, then runs with faults, all scenarios, and the example.
-sim seeds="60" twice="3": optimised build
+# The first seed depends on the commit, so each commit tries other seeds. Seeds from 1,000,000 on all add groups, and are left out.
+[doc("Simulated clusters: a determinism check, seeds with faults, all scenarios, and the example.")]
+sim seeds="60" twice="2": optimised
     {{target}}/release/vestibule-sim meta --seeds {{twice}}
-    {{target}}/release/vestibule-sim sweep --seeds {{seeds}} --jobs 2 --minutes 7 --seed-seconds 900
+    {{target}}/release/vestibule-sim sweep --first $((0x$(git rev-parse --short=8 HEAD) % 900000 + 1)) --seeds {{seeds}} --seeds-max 400 --jobs 2 --seed-seconds 900
     ls sim/scenarios/*.txt | xargs -n 1 -P 2 {{target}}/release/vestibule-sim run --scenario
+    cargo build --locked -q --example kiosk
     {{target}}/debug/examples/kiosk run --scenario sim/examples/kiosk.txt
     KIOSK_FORGETS=1 {{target}}/debug/examples/kiosk run --scenario sim/examples/kiosk.txt | grep 'FAILED violation: one each'
 
@@ -67,18 +102,18 @@ planted words="":
     cargo run --locked -q -p vestibule-planted -- tests "{{words}}"
 
 # Feeds random plans, commands and rows to the engine, for a while each.
-fuzz seconds="15":
+fuzz seconds="5":
     engine/fuzz/run plan_import {{seconds}}
     engine/fuzz/run command_decoding {{seconds}}
     engine/fuzz/run row_decoding {{seconds}}
 
 # The bad days of docs/testing.md in full numbers. Some need root. `long` has a short form.
 bad-days:
-    VESTIBULE_BAD_DAYS=full cargo test --locked --test bad_days -- --nocapture
+    VESTIBULE_BAD_DAYS=full cargo test --locked --features brokers --test bad_days -- --nocapture
 
 # Tries every interleaving of the threads that share something, up to so many preemptions.
-loom preemptions="3":
-    RUSTFLAGS="--cfg loom" LOOM_MAX_PREEMPTIONS={{preemptions}} CARGO_TARGET_DIR=target/loom cargo test --locked --release -p vestibule-sync --test loom
+loom preemptions="2":
+    RUSTFLAGS="--cfg loom" LOOM_MAX_PREEMPTIONS={{preemptions}} CARGO_TARGET_DIR={{target}}/loom cargo test --locked --release -p vestibule-sync --test loom
 
 # Licenses, banned crates and sources of all dependencies.
 deny:
@@ -86,7 +121,7 @@ deny:
 
 # Every crate can be packaged: nothing that it needs lies outside of it or lacks a version.
 package:
-    cargo package --workspace --locked --no-verify --quiet
+    cargo package --workspace --exclude vestibule-compat --locked --no-verify --quiet
 
 # Known vulnerabilities; needs the advisory database.
 advisories:
