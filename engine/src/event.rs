@@ -92,6 +92,8 @@ pub struct DrawBundle {
 }
 
 /// Something that happened. The list only grows at its end.
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Event {
     /// `showtimes.created`

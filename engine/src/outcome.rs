@@ -9,6 +9,8 @@ use serde::{Deserialize, Serialize};
 /// What a command achieved, for its caller. One list for both machines; new variants go at its end.
 ///
 /// Large parts are boxed, because a reply is moved several times on its way to the caller.
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Outcome {
     /// Done, with nothing to report.

@@ -22,6 +22,8 @@ use std::sync::Arc;
 pub use views::*;
 
 /// A query to a shard.
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ShardQuery {
     /// Everything public about a showtime, its settings and prices: [`ShardAnswer::Showtime`].
@@ -239,6 +241,8 @@ pub struct OrderFilter {
 }
 
 /// The answer of a shard. What does not exist is `None`.
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ShardAnswer {
     /// To [`ShardQuery::Showtime`].

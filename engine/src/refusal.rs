@@ -7,6 +7,8 @@ use serde::{Deserialize, Serialize};
 ///
 /// The list only grows at its end: refusals are stored by their position. If several reasons apply, the one with the
 /// lowest [`precedence`](Self::precedence) is given.
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum Refusal {
     // The request itself.

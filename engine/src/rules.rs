@@ -23,7 +23,9 @@ pub fn check_not_outdated(level: Level) -> Result<(), String> {
     ))
 }
 
-/// The differences between levels: one field for each changed rule. A field is removed once no log needs the old rule.
+/// The differences between levels: one field for each changed rule.
+///
+/// This list grows with each rules level, so a pattern or a struct literal needs `..`. Released fields stay.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Rules {
     /// A buyer who gave up a ticket, missed the call or has bought gets a new ticket by joining again. Without this

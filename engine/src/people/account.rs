@@ -370,6 +370,8 @@ pub enum Factor {
 }
 
 /// A change of an account.
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AccountChange {
     /// Begins a session. Repeated, it changes nothing.

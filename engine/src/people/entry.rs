@@ -87,6 +87,8 @@ pub enum Forgotten {
 }
 
 /// A command to a shard that is about people.
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PeopleCommand {
     /// Makes an account.
@@ -149,6 +151,8 @@ pub enum Thing {
 }
 
 /// A query to a shard that is about people.
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PeopleQuery {
     /// An account.
@@ -168,6 +172,8 @@ pub enum PeopleQuery {
 }
 
 /// The answer to a [`PeopleQuery`].
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PeopleAnswer {
     /// The account, unless it has ended.

@@ -25,6 +25,8 @@ use crate::{Refusal, Timestamp};
 use serde::{Deserialize, Serialize};
 
 /// Why somebody is turned away.
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum Denial {
     /// The password has changed since it was checked, or the code was used before.

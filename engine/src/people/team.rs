@@ -147,6 +147,8 @@ pub struct Deed {
 }
 
 /// A change of a team. Most are written into its log in the same step.
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TeamChange {
     /// Invites an address, in place of an earlier invitation of it.
@@ -190,6 +192,8 @@ pub enum Erasure {
 }
 
 /// A command to the directory that is about people and keys.
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum StaffCommand {
     /// Fixes the number of groups that keep accounts at that of today, for ever. Answers [`Stored`](crate::Outcome::Stored) with it.
@@ -207,6 +211,8 @@ pub enum StaffCommand {
 }
 
 /// A query to the directory that is about people and keys.
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum StaffQuery {
     /// The number of groups that keep accounts.
@@ -253,6 +259,8 @@ pub struct TeamSummary {
 }
 
 /// The answer to a [`StaffQuery`].
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum StaffAnswer {
     /// 0 before the first account.

@@ -9,6 +9,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// A query to the directory.
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DirectoryQuery {
     /// A venue with its layout: [`DirectoryAnswer::Venue`].
@@ -135,6 +137,8 @@ pub struct EventFilter {
 }
 
 /// The answer of the directory. What does not exist is `None`.
+///
+/// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DirectoryAnswer {
     /// To [`DirectoryQuery::Venue`].
