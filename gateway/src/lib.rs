@@ -36,6 +36,7 @@ mod tokens;
 pub use front::{Gateway, GatewayError, OldKeys, OrganizerToken, duties, rights, serve};
 pub use ground::config::{GatewayConfig, HeavyWork};
 pub use routes::openapi;
-pub use vestibule_api::rights::{Duty, Right, Scope, Scopes, Who};
+// Release ccc2cee exported `Right` and `Who` in a module named `rights`, too.
+pub use vestibule_api::rights::{self, Duty, Right, Scope, Scopes, Who};
 pub use vestibule_letters::{Mailbox, OwnHosts};
 pub use vestibule_payments::direct::{Charge, ChargeError, NoPayments, PaymentProvider, Refund, RefundError, Sandbox};

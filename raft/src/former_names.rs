@@ -1,4 +1,4 @@
-//! The former names of modules, for programs that still use them.
+//! The former names of modules and methods, for programs that still use them.
 
 #[deprecated(note = "it is `vestibule_cluster::admin` now")]
 pub mod admin {
@@ -79,4 +79,15 @@ pub mod transport {
 pub mod verify {
     #![doc(hidden)]
     pub use crate::data::verify::*;
+}
+
+impl crate::peers::Peers {
+    /// Returns the openraft network of one group.
+    #[deprecated(note = "a node creates the networks of its groups itself")]
+    pub fn network(
+        self: &std::sync::Arc<Self>,
+        group: vestibule_engine::GroupId,
+    ) -> crate::group::network::GroupNetwork {
+        crate::group::network::GroupNetwork::new(self.clone(), group)
+    }
 }
