@@ -92,7 +92,7 @@ impl Release {
     /// Fails on any breaking change, except those that a later release made already: `known-changes.txt` lists them.
     #[track_caller]
     pub(crate) fn assert_compatible(self, interface: &str, changes: Vec<String>) {
-        let known = if self == LAST { BTreeSet::new() } else { self.lines("known-changes") };
+        let known = if [FIRST, SECOND].contains(&self) { self.lines("known-changes") } else { BTreeSet::new() };
         let changes = changes.into_iter().map(|change| format!("{interface}: {change}"));
         let new: Vec<String> = changes.filter(|change| !known.contains(change)).collect();
         assert!(new.is_empty(), "this breaks programs written for {}:\n{}", self.0, new.join("\n"));

@@ -1,6 +1,7 @@
 //! What a show tells, and the short link to its tickets.
 
 use crate::amend::{A_WHILE, HOUSE, buyer, event_of, open_sale};
+use crate::support::World;
 use crate::support::browser::{Browser, ORIGIN, signed_in};
 use http::StatusCode;
 use serde_json::json;

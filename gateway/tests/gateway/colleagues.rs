@@ -9,8 +9,7 @@ use std::time::Duration;
 
 const HOUSE: &str = "Theatre Royal";
 
-/// A cluster on the newest level.
-pub(crate) /// Makes a venue and an event, and returns the body of a showtime that sells at once.
+/// Makes a venue and an event, and returns the body of a showtime that sells at once.
 pub(crate) async fn planned(world: &World, token: &str) -> Value {
     let house = world.post("/venues").token(token).json(venue()).send().await.expect(StatusCode::CREATED);
     let event = world.post("/events").token(token).json(json!({"title": "Hamlet"})).send().await;

@@ -1,11 +1,11 @@
 //! How far buyers got, and how fast shows sold.
 
-use vestibule_engine::LEVEL_MAX;
 use crate::support::browser::{ORIGIN, signed_in};
 use crate::support::{World, eur};
 use http::StatusCode;
 use serde_json::{Value, json};
 use std::time::Duration;
+use vestibule_engine::LEVEL_MAX;
 
 fn with_queue() -> Value {
     let admission = json!({"ratePerMinute": 600, "maxActive": 2, "claimSeconds": 30, "sessionSeconds": 120});

@@ -1,6 +1,7 @@
 //! A hot on-sale has a group for itself: chosen when it is planned, or by a move while nobody has come.
 
-use crate::colleagues::{created, hold, planned, with, world};
+use crate::colleagues::{created, hold, planned, with};
+use crate::support::browser::ORIGIN;
 use crate::support::browser::{Browser, signed_in};
 use crate::support::{Answer, Fault, World, eur};
 use http::StatusCode;
@@ -37,7 +38,7 @@ async fn crowded_beside(world: &World, token: &str, body: &Value) {
 
 #[tokio::test(start_paused = true)]
 async fn a_sale_for_many_gets_a_group_that_others_stay_out_of() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let group = async |id: &str| read(&world, &token, &format!("/showtimes/{id}/group")).await;
@@ -62,7 +63,7 @@ async fn a_sale_for_many_gets_a_group_that_others_stay_out_of() {
 
 #[tokio::test(start_paused = true)]
 async fn a_hot_draft_is_published_in_the_emptiest_group_and_found_under_its_old_id() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let draft = created(&world, &token, &with(&on(&body, 23), json!({"draft": true}))).await;
@@ -80,7 +81,7 @@ async fn a_hot_draft_is_published_in_the_emptiest_group_and_found_under_its_old_
 
 #[tokio::test(start_paused = true)]
 async fn a_sale_that_nobody_has_come_to_moves_with_all_its_settings() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let by_hand =
@@ -122,7 +123,7 @@ async fn a_sale_that_nobody_has_come_to_moves_with_all_its_settings() {
 
 #[tokio::test(start_paused = true)]
 async fn a_live_sale_does_not_move_and_goes_on() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let live = crowded(&world, &token, &planned(&world, &token).await).await;
     let mut ann = signed_in(&world, "Theatre Royal").await;
@@ -136,7 +137,7 @@ async fn a_live_sale_does_not_move_and_goes_on() {
 
 #[tokio::test(start_paused = true)]
 async fn an_organiser_prepares_a_sale_for_a_rush_on_its_page() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let old = crowded(&world, &token, &planned(&world, &token).await).await;
     let mut ann = signed_in(&world, "Theatre Royal").await;
@@ -155,7 +156,7 @@ async fn a_sale_whose_move_is_refused_goes_on_as_before() {
         (json!({"opensAt": "2026-12-10T09:00:00Z"}), "scheduled"),
         (json!({"opensAt": null}), "scheduled"),
     ] {
-        let world = world();
+        let world = World::new().found_at(ORIGIN);
         let token = world.organizer().await;
         let id = crowded(&world, &token, &with(&planned(&world, &token).await, json!({"sale": sale}))).await;
         let before = read(&world, &token, &format!("/showtimes/{id}")).await;
@@ -171,7 +172,7 @@ async fn a_sale_whose_move_is_refused_goes_on_as_before() {
 
 #[tokio::test(start_paused = true)]
 async fn a_show_that_is_called_off_gives_its_group_back() {
-    let world = world();
+    let world = World::new().found_at(ORIGIN);
     let token = world.organizer().await;
     let hot = created(&world, &token, &with(&planned(&world, &token).await, json!({"ownGroup": true}))).await;
     assert_eq!(read(&world, &token, &format!("/showtimes/{hot}/group")).await["own"], true);

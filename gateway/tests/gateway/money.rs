@@ -1,5 +1,4 @@
 //! Refunds, and payments whose outcome was not recorded.
-use vestibule_engine::LEVEL_MAX;
 use crate::support;
 use crate::support::{World, eur};
 use futures::future::BoxFuture;
@@ -10,6 +9,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
+use vestibule_engine::LEVEL_MAX;
 use vestibule_engine::{PaymentId, PaymentOutcome};
 use vestibule_gateway::{Charge, ChargeError, PaymentProvider, Refund, RefundError};
 

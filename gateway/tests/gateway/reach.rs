@@ -1,5 +1,6 @@
 //! Parts of the cluster that a gateway cannot reach, and crowds that wait for them: everything else is sold on.
 
+use crate::support::browser::ORIGIN;
 use crate::support::{Answer, START, World, config};
 use futures::future::join_all;
 use http::StatusCode;
@@ -161,7 +162,7 @@ async fn a_gateway_says_which_nodes_it_does_not_reach_and_that_its_clock_is_off(
 
 #[tokio::test(start_paused = true)]
 async fn a_gateway_that_has_shown_a_line_lets_people_join_it_while_the_directory_is_silent() {
-    let world = crate::colleagues::world();
+    let world = World::new().found_at(ORIGIN);
     let page = format!(
         "/showtimes/{}",
         world.showtime(serde_json::json!({"method": "fifo", "opensAt": "2026-11-20T09:00:00Z"})).await

@@ -1,12 +1,12 @@
 //! The sandbox with its page and its mischief, across two gateways.
 
-use vestibule_engine::LEVEL_MAX;
 use crate::support::shop::{HOUSE, Order, SECOND, SITE, Shop, lines, text};
 use crate::support::{World, eur};
 use http::StatusCode;
 use serde_json::{Value, json};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
+use vestibule_engine::LEVEL_MAX;
 use vestibule_fakes::Service;
 use vestibule_payments::{Transport, settings};
 

@@ -1,6 +1,5 @@
 //! Invalid tokens, all of which must be refused; and the keys that all gateways share.
 
-use vestibule_engine::LEVEL_MAX;
 use crate::support;
 use crate::support::browser::{Browser, ORIGIN};
 use crate::support::{START, World, keys};
@@ -15,6 +14,7 @@ use jsonwebtoken::{Algorithm, DecodingKey, Validation};
 use serde_json::{Value, json};
 use std::time::Duration;
 use vestibule_cluster::Cluster;
+use vestibule_engine::LEVEL_MAX;
 use vestibule_engine::{Directory, DirectoryCommand, Envelope, GroupId, RotateTokenKey, TokenKey};
 use vestibule_gateway::GatewayConfig;
 
