@@ -11,7 +11,7 @@ ci: fmt-check clippy types unused features proto-check deny package test integra
 # What does not fit into CI: the tests named `nightly_…`, and the longest checks at full size.
 nightly: && (sim "300") (loom "3") (fuzz "60") bad-days described
     cargo test --locked --tests -- --ignored nightly_
-    cargo test --locked --lib -- --ignored long_
+    cargo test --locked --test engine -- --ignored long_
 
 # Formats the code.
 fmt:

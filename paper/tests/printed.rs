@@ -81,7 +81,7 @@ fn the_picture_is_small_and_scans() {
 
 #[test]
 #[ignore = "needs poppler and zbar: just integration"]
-fn overlong_texts_keep_off_the_code_and_the_margins() {
+fn lengthy_texts_keep_off_the_code_and_the_margins() {
     let Some(plain) = Picture::of(&pdf(&usual()).unwrap(), 72) else { return };
     for (name, word) in [("long", "Wolfgang Amadeus "), ("wide", "W"), ("arabic", "محمد حسن ")] {
         let long: String = word.chars().cycle().take(200).collect();

@@ -30,7 +30,8 @@ fn block_on<T>(future: impl Future<Output = T>) -> T {
 }
 
 #[test]
-fn a_rush_by_redirect_ends_with_the_books_in_order() {
+#[ignore = "long: just long"]
+fn long_a_rush_by_redirect_ends_with_the_books_in_order() {
     let Demo { url, showtime, token, .. } = &demo("fifo");
     let mut args = vec!["rush", "--url", url, "--showtime", showtime, "--token", token.as_str()];
     let crowd = "--buyers 150 --concurrency 30 --seed 7 --json --wait-expiry 0 --decline 20% --redirect 80% \

@@ -179,7 +179,12 @@ fn check_answers(release: Release, world: &World) {
     for (path, mut then) in release.answers() {
         // The speed of the line is measured anew once the group is raised.
         then.as_object_mut().expect("an object").remove("rateAchieved");
-        wrong.extend(differences(&path, &then, &says(world.http, &world.token, &path)));
+        let mut today = says(world.http, &world.token, &path);
+        // The sequence is that of the group, which has gone on for the other showtimes of the third release.
+        if release == THIRD && path.ends_with("/seats") && today["sequence"].as_u64() > then["sequence"].as_u64() {
+            today["sequence"] = then["sequence"].clone();
+        }
+        wrong.extend(differences(&path, &then, &today));
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
@@ -192,7 +197,7 @@ fn check_account(recorded: &Value, http: SocketAddr) {
     });
     let session: Value = serde_json::from_str(answer.split_once("\r\n\r\n").expect("a body").1).expect("JSON");
     let token = session["accessToken"].as_str().unwrap_or_else(|| panic!("{answer}"));
-    assert_eq!(says(http, token, "/account/orders")["items"][0]["orderId"], recorded["accountOrder"]);
+    assert_eq!(says(http, token, "/account/orders")["items"][0]["order"]["orderId"], recorded["accountOrder"]);
 }
 
 /// Opens the data, has all groups raised to today's level, and replays the log.

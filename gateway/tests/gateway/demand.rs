@@ -33,7 +33,7 @@ async fn buy(world: &World, showtime: &str, token: &str, wish: Value) -> String 
     order
 }
 
-/// Lets time pass in small steps: a long one would count as an outage, which stops the time of buyers.
+/// Lets time pass in small steps, so that the timers of the gateway run in between.
 async fn wait(world: &World, seconds: u32) {
     for _ in 0..seconds {
         world.pass(Duration::from_secs(1)).await;

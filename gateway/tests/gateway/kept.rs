@@ -1,7 +1,7 @@
 //! Reserved seats: those of channels, which need a code, and wheelchair spaces.
 
 use crate::support::browser::{Browser, ORIGIN};
-use crate::support::{Fault, START, World};
+use crate::support::{START, World};
 use http::StatusCode;
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -223,18 +223,9 @@ async fn places_for_wheelchairs_ask_for_a_need_until_a_day_before() {
 
 #[tokio::test(start_paused = true)]
 async fn a_sale_begins_without_them_while_the_cluster_is_upgraded() {
-    let world = World::new();
-    let first = world.showtime_in(accessible_venue(), no_line()).await;
-    let first = world.get(&format!("/showtimes/{first}")).send().await.expect(StatusCode::OK);
-    let body = json!({
-        "eventId": first["eventId"], "venueId": first["venueId"], "startsAt": first["startsAt"], "prices": first["prices"],
-        "sale": no_line(),
-    });
-    // The showtime is scheduled and created, but the accessible hours need the new level.
-    *world.cluster.fault.lock() = Some((2, Fault::LowLevel));
-    let made = world.post("/showtimes").token(&world.organizer().await).json(body).send().await;
-    assert!(world.cluster.fault.lock().is_none());
-    let showtime = made.expect(StatusCode::CREATED)["showtimeId"].as_str().unwrap().to_owned();
+    // The showtime is scheduled and created, but the accessible hours need level 2.
+    let world = World::at_level(1);
+    let showtime = world.showtime_in(accessible_venue(), no_line()).await;
     let body = json!({"seats": ["Stalls-A-1"]});
     let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&world.guest().await).key("1").json(body);
     hold.send().await.expect(StatusCode::CREATED);

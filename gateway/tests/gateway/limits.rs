@@ -133,7 +133,9 @@ async fn a_crowd_that_a_gateway_turns_away_comes_back_bit_by_bit() {
 /// Those who came to the same sale a year ago come to the next one at the same moment, with cookies of the same age.
 #[tokio::test]
 async fn cookies_of_a_crowd_are_not_all_renewed_at_once() {
-    let world = World::with(GatewayConfig { heavy_work: HeavyWork::Pool(1), ..support::config() }).found_at(ORIGIN);
+    let pooled = GatewayConfig { heavy_work: HeavyWork::Pool(1), ..support::config() };
+    // Below level 3, cookies are signed with RSA in the pool. Ed25519 signatures are cheap, and never wait.
+    let world = World::at_level(2).another_gateway_with(pooled).found_at(ORIGIN);
     let showtime = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
     let mut ann = Browser::new(&world);
     ann.open(&format!("/showtimes/{showtime}")).await;

@@ -1,7 +1,6 @@
 //! Live streams through real sockets: what they send, how clients reconnect, and how streams end.
 
 use crate::support;
-use crate::support::HISTORY;
 use crate::support::World;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;

@@ -130,6 +130,7 @@ async fn without_a_majority_nobody_leads() {
     world.cluster.silent_nodes.lock().extend([2, 3]);
     // The gateway has cached the token keys. The directory does not answer either.
     let token = world.gateway.admin_token().await.unwrap();
+    world.get("/admin/cluster").token(&token).send().await.expect(StatusCode::OK);
     world.cluster.down.store(true, std::sync::atomic::Ordering::SeqCst);
     tokio::time::sleep(Duration::from_secs(10)).await;
     let body = world.get("/admin/cluster").token(&token).send().await.expect(StatusCode::OK);

@@ -79,7 +79,7 @@ async fn from_a_plan_to_a_sale() {
         close: 200 "closed"
         "Doors at seven"
         null
-        200 {"captured":{"amount":0,"currency":"EUR"},"categories":[{"available":6,"blocked":0,"category":"Stalls","held":0,"price":{"amount":5000,"currency":"EUR"},"revenue":{"amount":0,"currency":"EUR"},"sold":0},{"available":9,"blocked":0,"category":"Circle","held":0,"price":{"amount":2500,"currency":"EUR"},"revenue":{"amount":0,"currency":"EUR"},"sold":0}],"holds":0,"letIn":null,"orders":{},"queue":{"called":0,"claimed":0,"done":0,"expired":0,"joined":0,"left":0,"missed":0},"refundDue":{"amount":0,"currency":"EUR"},"refunded":{"amount":0,"currency":"EUR"},"showtimeId":"showtime_0008000000001"}
+        200 {"captured":{"amount":0,"currency":"EUR"},"categories":[{"available":6,"blocked":0,"category":"Stalls","held":0,"price":{"amount":5000,"currency":"EUR"},"revenue":{"amount":0,"currency":"EUR"},"sold":0},{"available":9,"blocked":0,"category":"Circle","held":0,"price":{"amount":2500,"currency":"EUR"},"revenue":{"amount":0,"currency":"EUR"},"sold":0}],"holds":0,"letIn":{"counts":[],"lastMinute":0,"since":"2026-11-20T09:00:00Z","stepSeconds":60},"orders":{},"queue":{"called":0,"claimed":0,"done":0,"expired":0,"joined":0,"left":0,"missed":0},"refundDue":{"amount":0,"currency":"EUR"},"refunded":{"amount":0,"currency":"EUR"},"showtimeId":"showtime_0008000000001"}
         200 OK"#]].assert_eq(&lines.join("\n"));
 
     world.call("DELETE", &format!("/events/{event_id}")).token(&token).send().await.expect_problem(409, "in_use");
@@ -96,10 +96,11 @@ async fn from_a_plan_to_a_sale() {
 async fn a_show_is_sold_until_it_begins() {
     let world = World::new();
     let token = world.organizer().await;
-    let venue = world.post("/venues").token(&token).json(venue()).send().await.expect(StatusCode::CREATED);
     let event = world.post("/events").token(&token).json(json!({"title": "Hamlet"})).send().await.json();
     let starts = "2026-11-20T10:00:00Z";
     let put = async |starts: &str, sale: Value| {
+        // A venue has one show at a time.
+        let venue = world.post("/venues").token(&token).json(venue()).send().await.expect(StatusCode::CREATED);
         let body = json!({
             "eventId": event["eventId"],
             "venueId": venue["venueId"],
@@ -188,6 +189,9 @@ async fn a_showtime_is_finished_whoever_retries() {
     let mut made = Vec::new();
     for good in 0..3 {
         for fault in [Fault::LostAnswer, Fault::LostCommand, Fault::NoLeader] {
+            // A venue has one show at a time.
+            let mut body = body.clone();
+            body["startsAt"] = json!(format!("2026-12-{}T19:30:00Z", 24 - made.len()));
             let key = format!("{good} {fault:?}");
             *world.cluster.fault.lock() = Some((good, fault));
             let answer = world.post("/showtimes").token(&token).key(&key).json(body.clone()).send().await;

@@ -249,7 +249,7 @@ async fn what_is_wrong_stands_beside_what_was_typed() {
     // All empty fields are reported at once.
     ann.submit(&order, &[("card", "tok_ok")]).await.expect(422, "checkout");
     assert!(ann.page.says("Enter your name") && ann.page.says("Enter your email"), "{}", ann.page.html);
-    let long = "ü".repeat(101);
+    let long = "ü".repeat(201);
     ann.submit(&order, &[("name", &long), ("email", "a@example.org"), ("card", "tok_ok")])
         .await
         .expect(422, "checkout");

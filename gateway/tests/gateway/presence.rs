@@ -32,7 +32,7 @@ impl Line<'_> {
         found.expect(StatusCode::OK)["state"].as_str().unwrap().to_owned()
     }
 
-    /// Lets time pass in short steps: if nobody ticks for long, that counts as an outage.
+    /// Lets time pass in short steps, so that the gateway reports in between.
     async fn pass(&self, secs: u64) {
         for _ in 0..secs / 2 {
             self.world.pass(Duration::from_secs(2)).await;

@@ -5,7 +5,6 @@ use crate::support::{World, eur};
 use http::StatusCode;
 use serde_json::{Value, json};
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
 use vestibule_engine::LEVEL_MAX;
 use vestibule_fakes::Service;
 use vestibule_payments::{Transport, settings};

@@ -20,7 +20,7 @@ async fn joined<'a>(world: &'a World, path: &str) -> Browser<'a> {
     browser
 }
 
-/// Lets time pass in short steps: the engine takes a long one for an outage, and gives buyers that time back.
+/// Lets time pass in short steps, so that the timers of the gateway run in between.
 pub(crate) async fn live_through(world: &World, secs: u64) {
     for _ in 0..secs.div_ceil(4) {
         world.pass(Duration::from_secs(4)).await;

@@ -40,8 +40,7 @@ fn main() -> ExitCode {
 /// Runs the engine's tests once for each bug, and once without one: then all must pass. Says whether it went so.
 fn run_tests(words: &str) -> io::Result<bool> {
     let copy = Copy::make()?;
-    let built =
-        copy.cargo(&["test", "--no-run", "--message-format=json", "-p", "vestibule-engine", "--lib"]).output()?;
+    let built = copy.cargo(&["test", "--no-run", "--message-format=json", "-p", "vestibule-engine-tests"]).output()?;
     let messages = String::from_utf8_lossy(&built.stdout);
     let tests = messages.split("\"executable\":\"").nth(1).and_then(|rest| rest.split('"').next());
     let tests =
@@ -186,7 +185,8 @@ impl Copy {
 /// A manifest of the copy. Crates with bugs know the switch, and all have a version of their own: what is built of them is never
 /// taken for the original, which is built in the same place.
 fn manifest(file: &str, text: &str, bent: &BTreeMap<&str, String>) -> Vec<u8> {
-    let member = file.trim_end_matches("Cargo.toml");
+    // The package in `unit-tests/` compiles the sources of its parent.
+    let member = file.trim_end_matches("Cargo.toml").trim_end_matches("unit-tests/");
     let is_bent = bent.keys().any(|bent| bent.starts_with(&format!("{member}src/")));
     let switch = "[dependencies]\nvestibule-planted = { workspace = true, features = [\"copied\"] }\n";
     let mut text = text.to_owned();

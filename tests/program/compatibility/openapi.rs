@@ -227,7 +227,7 @@ fn changes_after(pointer: &str, value: Value) -> Vec<String> {
 
 #[test]
 fn each_kind_of_breaking_change_is_reported() {
-    let (input, body) = ("/components/schemas/OrderInput", "/components/schemas/OrderBody");
+    let (input, body) = ("/components/schemas/OrderInput", "/components/schemas/Order");
     for (pointer, value, expected) in [
         ("/paths/~1api~1v1~1orders/post".to_owned(), json!(null), "POST /api/v1/orders: is removed"),
         ("/paths/~1api~1v1~1orders/post/responses/201".to_owned(), json!(null), "201: is removed"),
@@ -236,10 +236,10 @@ fn each_kind_of_breaking_change_is_reported() {
         (format!("{input}/properties/email"), json!(null), "OrderInput: field \"email\" is removed"),
         (format!("{input}/properties/email/maxLength"), json!(5), "OrderInput.email: maxLength was"),
         (format!("{input}/required"), json!(["name"]), "OrderInput: field \"name\" is now required"),
-        (format!("{body}/required"), json!([]), "OrderBody: field \"orderId\" is now optional"),
-        (format!("{body}/properties/orderId/type"), json!(["string", "null"]), "OrderBody.orderId: type was"),
-        (format!("{body}/properties/total"), json!({"type": "integer"}), "OrderBody.total: is no longer a"),
-        (body.to_owned(), json!(null), "OrderBody: is removed from schemas"),
+        (format!("{body}/required"), json!([]), "Order: field \"orderId\" is now optional"),
+        (format!("{body}/properties/orderId/type"), json!(["string", "null"]), "Order.orderId: type was"),
+        (format!("{body}/properties/total"), json!({"type": "integer"}), "Order.total: is no longer a"),
+        (body.to_owned(), json!(null), "Order: is removed from schemas"),
     ] {
         let changes = changes_after(&pointer, value);
         assert!(changes.iter().any(|change| change.contains(expected)), "{pointer}: {changes:#?}");
@@ -248,7 +248,7 @@ fn each_kind_of_breaking_change_is_reported() {
 
 #[test]
 fn additions_are_not_reported() {
-    for schema in ["OrderInput", "OrderBody"] {
+    for schema in ["OrderInput", "Order"] {
         let pointer = format!("/components/schemas/{schema}/properties/note");
         assert_eq!(changes_after(&pointer, json!({"type": "string"})), [""; 0]);
     }

@@ -131,12 +131,11 @@ impl Machines {
         reply
     }
 
+    /// Ticks at each deadline up to `at`, as a leader does. A single late tick would count as an outage.
     fn tick<M: StateMachine>(machine: &mut M, at: Timestamp) {
-        for _ in 0..1_000 {
-            if machine.next_due().is_none_or(|due| due > at) {
-                return;
-            }
-            machine.apply(at, &[Envelope { request: None, command: M::tick() }]);
+        for _ in 0..100_000 {
+            let Some(due) = machine.next_due().filter(|&due| due <= at) else { return };
+            machine.apply(due, &[Envelope { request: None, command: M::tick() }]);
         }
         panic!("something is always due at {at}");
     }

@@ -1,7 +1,7 @@
 //! A shop with a relay. Its mail lands in a mailbox, and what it sends by HTTP at a server on this machine.
 
+use super::World;
 use super::shop::{HOUSE, Order, SITE, Shop, text};
-use super::{Machines, World};
 use axum::Router;
 use axum::extract::State;
 use bytes::Bytes;
@@ -16,11 +16,8 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
-use vestibule_cluster::seams::Clock;
 use vestibule_cluster::{CallError, ClusterCalls, Consistency};
-use vestibule_engine::{
-    DirectoryCommand, Envelope, EventRecord, GroupId, LEVEL_MAX, Lane, RaiseLevel, ShardCommand, StateMachine,
-};
+use vestibule_engine::{EventRecord, GroupId, Lane};
 use vestibule_letters::{Letter, Mailbox, OwnHosts, Reader, Writer};
 use vestibule_relay::{Courier, Delivery, Manner, Relay, Sent, Settings};
 

@@ -232,7 +232,7 @@ impl Shop {
         panic!("{member} does not become {wanted}: {}; {}", self.see(order).await, self.story(order).await);
     }
 
-    /// Lets time pass in steps. A step that ends five seconds after a deadline counts as an outage, and moves it.
+    /// Lets time pass in steps.
     pub async fn run(&self, span: Duration, step: Duration) {
         for _ in 0..span.as_secs() / step.as_secs() {
             self.world.pass(step).await;
