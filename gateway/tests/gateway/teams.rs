@@ -69,6 +69,8 @@ async fn a_removed_member_is_out_on_both_gateways_within_five_seconds() {
     let guests = format!("GET /showtimes/{}/guests", post.showtime);
     assert_eq!(other.result(&staff.token, &guests).await, "200");
 
+    // An email that waits for the directory would hold the paused clock for a minute of real time.
+    post.settle().await;
     // Without the directory nobody could say that they have left.
     one.cluster.silent_groups.lock().insert(GroupId::DIRECTORY);
     one.pass(2 * SECOND).await;

@@ -149,6 +149,8 @@ impl Copy {
     /// Runs tests with a bug until the first of them fails.
     fn judge(&self, tests: &str, bug: &str, patience: Duration) -> io::Result<Judged> {
         let mut child = Command::new(tests)
+            .arg("--include-ignored")
+            .args(["--skip", "shard::tests::random::long_"])
             .current_dir(self.root.join("engine"))
             .env(VARIABLE, bug)
             .env(

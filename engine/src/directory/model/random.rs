@@ -406,10 +406,9 @@ fn run(seed: u64, count: u64, tally: &mut Tally) {
     }
 }
 
-/// Half of the seeds; the halves run side by side. Together they play over 100,000 commands.
-fn half(number: u64) {
+fn run_seeds(seeds: impl Iterator<Item = u64>) -> Tally {
     let mut tally = Tally::default();
-    for seed in (number..2_200).step_by(2) {
+    for seed in seeds {
         let count = match seed {
             0 | 1 => 1_150,
             _ if seed % 20 < 2 => 200,
@@ -417,6 +416,12 @@ fn half(number: u64) {
         };
         run(seed, count, &mut tally);
     }
+    tally
+}
+
+/// Half of the seeds; the halves run side by side. Together they play over 100,000 commands.
+fn half(number: u64) {
+    let tally = run_seeds((number..2_200).step_by(2));
     assert!(tally.commands >= 50_000, "{} commands", tally.commands);
     assert_eq!(tally.granted.len() + 1, variants::<DirectoryCommand>().len(), "commands granted: {:?}", tally.granted);
     assert!(tally.granted.values().all(|&count| count >= 100), "some were hardly granted: {:?}", tally.granted);
@@ -439,12 +444,20 @@ fn half(number: u64) {
 }
 
 #[test]
-fn machine_and_model_agree_1() {
+fn machine_and_model_agree() {
+    let tally = run_seeds(2..202);
+    assert!(tally.commands >= 20_000 && tally.restarts >= 100, "{tally:?}");
+}
+
+#[test]
+#[ignore = "long: just long"]
+fn long_machine_and_model_agree_1() {
     half(0);
 }
 
 #[test]
-fn machine_and_model_agree_2() {
+#[ignore = "long: just long"]
+fn long_machine_and_model_agree_2() {
     half(1);
 }
 

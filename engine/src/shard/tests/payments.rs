@@ -471,7 +471,14 @@ fn play_all(beginning: &[News], news: &[News], len_max: u32, channel: Option<&'s
 }
 
 #[test]
-fn every_sequence_up_to_five_ends_as_the_table_says() {
+fn every_sequence_up_to_four_ends_as_the_table_says() {
+    play_all(&[], &ALL, 4, None);
+    play_all(&[News::Success(1)], &REFUNDS, 4, None);
+}
+
+#[test]
+#[ignore = "long: just long"]
+fn long_every_sequence_up_to_five_ends_as_the_table_says() {
     play_all(&[], &ALL, 5, None);
 }
 
@@ -482,6 +489,7 @@ fn every_sequence_up_to_four_through_a_channel_ends_as_the_table_says() {
 }
 
 #[test]
-fn every_sequence_of_refunds_up_to_five_ends_as_the_table_says() {
+#[ignore = "long: just long"]
+fn long_every_sequence_of_refunds_up_to_five_ends_as_the_table_says() {
     play_all(&[News::Success(1)], &REFUNDS, 5, None);
 }
