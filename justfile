@@ -8,10 +8,15 @@ default:
 # Everything that CI checks, one after the other. `.ci/run` also installs the tools, and runs some of these in parallel.
 ci: fmt-check clippy types unused features proto-check deny package test integration browser brokers long sim guard loom fuzz
 
-# What does not fit into CI: the tests named `nightly_…`, and the longest checks at full size.
-nightly: && (sim "300") (loom "3") (fuzz "60") bad-days described
+# What does not fit into CI: the tests named `nightly_…`, and the longest checks at full size. A skip fails.
+nightly $VESTIBULE_SERVERS="required":
     cargo test --locked --tests -- --ignored nightly_
     cargo test --locked --test engine -- --ignored long_
+    just sim 300
+    just loom 3
+    just fuzz 60
+    just bad-days
+    just described
 
 # Formats the code.
 fmt:
@@ -44,6 +49,7 @@ proto:
 
 # Fails if that code is out of date.
 proto-check:
+    rm -rf {{target}}/proto
     cargo run --locked -q -p vestibule-proto-codegen -- {{target}}/proto
     diff -r {{target}}/proto proto/src/generated
 
@@ -121,7 +127,7 @@ deny:
 
 # Every crate can be packaged: nothing that it needs lies outside of it or lacks a version.
 package:
-    cargo package --workspace --exclude vestibule-compat --locked --no-verify --quiet
+    cargo package --workspace --exclude vestibule-compat --exclude vestibule-engine-tests --locked --no-verify --quiet
 
 # Known vulnerabilities; needs the advisory database.
 advisories:

@@ -141,6 +141,11 @@ impl Rules {
             leaves_groups_free: is_third,
         }
     }
+
+    /// These rules without those of levels above 3.
+    pub(crate) fn up_to_level_3(self) -> Self {
+        if self == Self::at(1) || self == Self::at(2) { self } else { Self::at(3) }
+    }
 }
 
 /// The lowest level that a command needs.

@@ -123,7 +123,7 @@ pub(crate) struct Line {
     sells_openly: bool,
     attendance_dirty: bool,
     /// Those of the group. Derived.
-    /// Current up to level 3 only. Rules of later levels must be read from the group's state.
+    /// The rules up to level 3, since later raises do not visit the queue. Newer rules must be read from the group's state.
     rules: Rules,
     /// See [`Bounds::look_ups_per_step`].
     look_ups_per_step: usize,
@@ -277,7 +277,7 @@ impl Line {
 
     /// Follows these rules from now on.
     pub(crate) fn follow(&mut self, rules: Rules) {
-        self.rules = rules;
+        self.rules = rules.up_to_level_3();
     }
 
     /// The ticket at a place, once places are known: drawn among the entrants, in join order behind them.
