@@ -10,8 +10,8 @@ ci: fmt-check clippy types unused features proto-check deny package test integra
 
 # What does not fit into CI: the tests named `nightly_…`, and the longest checks at full size. A skip fails.
 nightly $VESTIBULE_SERVERS="required":
-    cargo test --locked --tests -- --ignored nightly_
-    cargo test --locked --test engine -- --ignored long_
+    cargo test --locked --no-fail-fast --tests -- --ignored nightly_
+    cargo test --locked --no-fail-fast --test engine -- --ignored long_
     just sim 300
     just loom 3
     just fuzz 60
@@ -59,26 +59,26 @@ build:
 
 # The test command of the README: what everybody runs before a commit.
 test:
-    cargo test --locked
+    cargo test --locked --no-fail-fast
 
 # The tests that need more than Rust: mail servers, PDF readers, HAProxy, an OpenID Connect provider, root.
 integration:
-    cargo test --locked --tests -- --ignored --skip long_ --skip nightly_
+    cargo test --locked --no-fail-fast --tests -- --ignored --skip long_ --skip nightly_
 
 # The pages in Chromium.
 browser:
     cargo build --locked --bins
-    cargo test --locked --test browser
+    cargo test --locked --no-fail-fast --test browser
 
 # The relay with NATS, Kafka and RabbitMQ.
 brokers:
-    cargo test --locked --features brokers --test brokers
-    cargo test --locked --features brokers --test program brokers::
+    cargo test --locked --no-fail-fast --features brokers --test brokers
+    cargo test --locked --no-fail-fast --features brokers --test program brokers::
 
 # The tests named `long_…`, and the chaos and upgrade tests in their short form.
 long $VESTIBULE_RANDOM_COMMANDS="100000":
-    cargo test --locked --tests -- --ignored long_
-    cargo test --locked --features brokers --test bad_days
+    cargo test --locked --no-fail-fast --tests -- --ignored long_
+    cargo test --locked --no-fail-fast --features brokers --test bad_days
 
 # Schemathesis against the demo, with many more requests than in `long`. `just described guest` is one caller.
 described $VESTIBULE_CALLER="":
