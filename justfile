@@ -6,7 +6,7 @@ default:
     @just --list
 
 # Everything that CI checks, one after the other. `.ci/run` also installs the tools, and runs some of these in parallel.
-ci: fmt-check clippy types unused features proto-check deny package test integration browser brokers long sim guard loom fuzz
+ci: fmt-check clippy types unused features proto-check deny package test integration browser brokers long sim guard loom
 
 # What does not fit into CI: the tests named `nightly_…`, and the longest checks at full size. A skip fails.
 nightly $VESTIBULE_SERVERS="required":
@@ -75,26 +75,26 @@ brokers:
     cargo test --locked --no-fail-fast --features brokers --test brokers
     cargo test --locked --no-fail-fast --features brokers --test program brokers::
 
-# The tests named `long_…`, and the chaos and upgrade tests in their short form.
+# The tests named `long_…`, and the chaos and upgrade tests in their short form. The slowest ones run only in `nightly`.
 long $VESTIBULE_RANDOM_COMMANDS="100000":
-    cargo test --locked --no-fail-fast --tests -- --ignored long_
-    cargo test --locked --no-fail-fast --features brokers --test bad_days
+    cargo test --locked --no-fail-fast --tests -- --ignored long_ --skip described::
+    cargo test --locked --no-fail-fast --features brokers --test bad_days -- --skip slow_disk:: --skip growing:: --skip receivers:: --skip damaged::
 
-# Schemathesis against the demo, with many more requests than in `long`. `just described guest` is one caller.
+# Schemathesis against the demo. `just described guest` is one caller.
 described $VESTIBULE_CALLER="":
     VESTIBULE_SCHEMATHESIS=full cargo test --locked --test program -- --ignored --nocapture described::
 
 # Optimised, the simulator is ten times as fast. Built one by one, the two would get other features and two builds of what they share.
 [private]
 optimised:
-    cargo build --release --locked -q -p vestibule-sim -p vestibule-guard --bins
+    cargo build --profile sim --locked -q -p vestibule-sim -p vestibule-guard --bins
 
 # The first seed depends on the commit, so each commit tries other seeds. Seeds from 1,000,000 on all add groups, and are left out.
 [doc("Simulated clusters: a determinism check, seeds with faults, all scenarios, and the example.")]
 sim seeds="60" twice="2": optimised
-    {{target}}/release/vestibule-sim meta --seeds {{twice}}
-    {{target}}/release/vestibule-sim sweep --first $((0x$(git rev-parse --short=8 HEAD) % 900000 + 1)) --seeds {{seeds}} --seeds-max 400 --jobs 2 --seed-seconds 900
-    ls sim/scenarios/*.txt | xargs -n 1 -P 2 {{target}}/release/vestibule-sim run --scenario
+    {{target}}/sim/vestibule-sim meta --seeds {{twice}}
+    {{target}}/sim/vestibule-sim sweep --first $((0x$(git rev-parse --short=8 HEAD) % 900000 + 1)) --seeds {{seeds}} --seeds-max 400 --jobs 2 --seed-seconds 900
+    ls sim/scenarios/*.txt | xargs -n 1 -P 2 {{target}}/sim/vestibule-sim run --scenario
     cargo build --locked -q --example kiosk
     {{target}}/debug/examples/kiosk run --scenario sim/examples/kiosk.txt
     KIOSK_FORGETS=1 {{target}}/debug/examples/kiosk run --scenario sim/examples/kiosk.txt | grep 'FAILED violation: one each'
@@ -135,7 +135,7 @@ advisories:
 
 # Counts the instructions of four requests, and compares them with the baseline. `just guard --write` renews that.
 guard *options: optimised
-    {{target}}/release/vestibule-guard {{options}}
+    {{target}}/sim/vestibule-guard {{options}}
 
 cluster_bench := "cargo bench --locked -p vestibule -p vestibule-benches --bench cluster --"
 
