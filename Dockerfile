@@ -27,7 +27,7 @@ LABEL org.opencontainers.image.title="Vestibule" \
 COPY --from=build --chown=10001:10001 /out/data /data
 COPY --from=build --chown=10001:10001 /out/certs /certs
 COPY --from=build /out/usr/local/bin/vestibule /usr/local/bin/vestibule
-COPY --from=build /src/paper/FONT-LICENSE /usr/share/doc/vestibule/FONT-LICENSE
+COPY --from=build /src/libs/documents/FONT-LICENSE /usr/share/doc/vestibule/FONT-LICENSE
 USER 10001:10001
 VOLUME /data
 STOPSIGNAL SIGTERM

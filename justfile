@@ -15,7 +15,7 @@ nightly $VESTIBULE_SERVERS="required":
     just sim 300
     just loom 3
     just fuzz 60
-    just bad-days
+    just chaos
     just described
 
 # Formats the code.
@@ -33,7 +33,7 @@ types:
 
 # Lints everything; a warning is a failure. It also compiles `tests/compat`, which checks the exported Rust items.
 clippy:
-    cargo clippy --workspace --all-targets --test bad_days --test browser --features brokers --locked -- -D warnings
+    cargo clippy --workspace --all-targets --test chaos --test browser --features brokers --locked -- -D warnings
 
 # Fails if a crate names a dependency that it does not use.
 unused:
@@ -78,7 +78,7 @@ brokers:
 # The tests named `long_…`, and the chaos and upgrade tests in their short form. The slowest ones run only in `nightly`.
 long $VESTIBULE_RANDOM_COMMANDS="100000":
     cargo test --locked --no-fail-fast --tests -- --ignored long_ --skip described::
-    cargo test --locked --no-fail-fast --features brokers --test bad_days -- --skip slow_disk:: --skip growing:: --skip receivers:: --skip damaged::
+    cargo test --locked --no-fail-fast --features brokers --test chaos -- --skip slow_disk:: --skip growing:: --skip receivers:: --skip damaged::
 
 # Schemathesis against the demo. `just described guest` is one caller.
 described $VESTIBULE_CALLER="":
@@ -114,8 +114,8 @@ fuzz seconds="5":
     engine/fuzz/run row_decoding {{seconds}}
 
 # The bad days of docs/testing.md in full numbers. Some need root. `long` has a short form.
-bad-days:
-    VESTIBULE_BAD_DAYS=full cargo test --locked --features brokers --test bad_days -- --nocapture
+chaos:
+    VESTIBULE_CHAOS=full cargo test --locked --features brokers --test chaos -- --nocapture
 
 # Tries every interleaving of the threads that share something, up to so many preemptions.
 loom preemptions="2":

@@ -55,7 +55,7 @@ impl SignInArgs {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
         let gateway = gateway.with_password_threads(self.password_threads.map_or(cores / 4, usize::from));
         let Some(path) = &self.sign_in else { return Ok(gateway) };
-        let read = || anyhow::Ok(vestibule_proofs::provider::read(&std::fs::read_to_string(path)?)?);
+        let read = || anyhow::Ok(vestibule_auth::provider::read(&std::fs::read_to_string(path)?)?);
         Ok(gateway.with_sign_in_providers(
             read().with_context(|| format!("the sign-in settings in {} cannot be used", path.display()))?,
         ))

@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::Arc;
 use vestibule_cluster::GrpcCluster;
-use vestibule_letters::{Mailbox, OwnHosts, Reader, Writer};
+use vestibule_notifications::{Mailbox, OwnHosts, Reader, Writer};
 use vestibule_raft::seams::{IdSource, SystemClock, SystemIds};
 use vestibule_relay::{Bounces, Outlets, Relay, Settings};
 

@@ -75,7 +75,7 @@ fn no_test_is_skipped_silently() {
             let test = rest.split_once("fn ").and_then(|(_, rest)| rest.split('(').next()).expect("a test follows");
             let recipe = ["long", "nightly"].into_iter().find(|recipe| test.contains(&format!("{recipe}_")));
             let recipe = recipe.unwrap_or("integration");
-            let is_separate = ["tests/bad_days", "tests/browser", "tests/program/brokers", "relay/brokers/tests"];
+            let is_separate = ["tests/chaos", "tests/browser", "tests/program/brokers", "relay/brokers/tests"];
             if is_separate.iter().any(|place| name.starts_with(place)) {
                 wrong.push(format!("{name}: no recipe runs ignored tests here, so {test} would never run"));
             } else if !reason.ends_with(&format!("just {recipe}\"]")) {

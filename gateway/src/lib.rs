@@ -11,7 +11,7 @@
 //! ```
 //!
 //! [`Gateway`], [`GatewayConfig`] and [`serve`] are all that the outside uses. The JSON itself stands in `vestibule-api`,
-//! `vestibule-web` renders the pages, `vestibule-payments` has those who take money, and `vestibule-letters` makes passes and mails.
+//! `vestibule-web` renders the pages, `vestibule-payments` has those who take money, and `vestibule-notifications` makes passes and mails.
 //!
 //! The modules, from the ground up. Each uses only those before it, and none before `http` knows HTTP; a test checks both.
 //!
@@ -38,5 +38,5 @@ pub use ground::config::{GatewayConfig, HeavyWork};
 pub use routes::openapi;
 // Release ccc2cee exported `Right` and `Who` in a module named `rights`, too.
 pub use vestibule_api::rights::{self, Duty, Right, Scope, Scopes, Who};
-pub use vestibule_letters::{Mailbox, OwnHosts};
+pub use vestibule_notifications::{Mailbox, OwnHosts};
 pub use vestibule_payments::direct::{Charge, ChargeError, NoPayments, PaymentProvider, Refund, RefundError, Sandbox};

@@ -101,10 +101,10 @@ impl From<CallError> for Failure {
     }
 }
 
-impl From<vestibule_letters::LetterError> for Failure {
-    fn from(error: vestibule_letters::LetterError) -> Self {
+impl From<vestibule_notifications::LetterError> for Failure {
+    fn from(error: vestibule_notifications::LetterError) -> Self {
         match error {
-            vestibule_letters::LetterError::Cluster(error) => error.into(),
+            vestibule_notifications::LetterError::Cluster(error) => error.into(),
             error => Self::Final(error.to_string()),
         }
     }

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_brokers::{Broker, BrokerSettings};
-use vestibule_letters::{Mailbox, OwnHosts, Writer};
+use vestibule_notifications::{Mailbox, OwnHosts, Writer};
 use vestibule_mail::{ImapSettings, Inbox, Smtp, SmtpSettings};
 use vestibule_outbound::Outbound;
 

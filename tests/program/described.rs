@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::net::{SocketAddr, TcpListener};
 use std::process::Command;
 use std::sync::atomic::{AtomicU32, Ordering};
-use vestibule_proofs::code;
+use vestibule_auth::code;
 
 /// Who asks.
 struct Caller {

@@ -31,12 +31,12 @@ pub(crate) fn turn() -> MutexGuard<'static, ()> {
     TURN.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// How many times a test repeats its faults: `in_full` times if `VESTIBULE_BAD_DAYS=full`, which `just bad-days` sets,
+/// How many times a test repeats its faults: `in_full` times if `VESTIBULE_CHAOS=full`, which `just chaos` sets,
 /// and `usually` times otherwise.
 pub(crate) fn often(usually: usize, in_full: usize) -> usize {
-    match std::env::var("VESTIBULE_BAD_DAYS") {
+    match std::env::var("VESTIBULE_CHAOS") {
         Ok(how) if how == "full" => in_full,
-        Ok(how) => panic!("VESTIBULE_BAD_DAYS is {how:?}; it can be \"full\""),
+        Ok(how) => panic!("VESTIBULE_CHAOS is {how:?}; it can be \"full\""),
         Err(_) => usually,
     }
 }

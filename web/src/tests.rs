@@ -47,7 +47,7 @@ fn every_text_is_used_and_every_language_has_it() {
     seen.extend(["span-hours".to_owned(), "span-seconds".to_owned(), "clock-utc".to_owned()]);
     assert!(!seen.iter().any(|id| id.starts_with("export-")), "a page uses a frozen text of the exports");
     seen.extend(english.iter().filter(|id| id.starts_with("export-")).cloned());
-    // Mails are put together, and tested, in `vestibule-letters`.
+    // Mails are put together, and tested, in `vestibule-notifications`.
     seen.extend(english.iter().filter(|id| id.starts_with("letter-")).cloned());
     assert_eq!(seen.difference(&english).collect::<Vec<_>>(), Vec::<&String>::new(), "used, but missing");
     assert_eq!(english.difference(&seen).collect::<Vec<_>>(), Vec::<&String>::new(), "exists, but is never used");

@@ -11,7 +11,7 @@ use vestibule_engine::{
     DirectoryCommand, Errand, HolderMessage, LanguageCode, MESSAGE_LEN_MAX, OrderChanged, OrderId, ResendTickets,
     SUBJECT_LEN_MAX, SetLanguage, ShardCommand, ShowtimeId, Timestamp, WriteToHolders,
 };
-use vestibule_letters::{Facts, House, Kind, Letter, Wording, colour_named, unknown_placeholder};
+use vestibule_notifications::{Facts, House, Kind, Letter, Wording, colour_named, unknown_placeholder};
 use vestibule_web::Language;
 
 /// The most characters of the opening of a mail. All of a house together have to fit into its settings.

@@ -8,7 +8,7 @@ use crate::mirror::{Fact, Showtime};
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_engine::{BoughtView, CancelOrder, OrderId, OrderView, Outcome, Places, ShardCommand, ShowtimeId};
-use vestibule_letters::passes::Pass;
+use vestibule_notifications::passes::Pass;
 
 /// An order, with the showtime that names its seats and prices.
 pub(crate) struct OrderHere {

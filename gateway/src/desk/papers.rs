@@ -4,7 +4,7 @@ use super::state::Desk;
 use crate::ground::fault::{Fault, no_such_order};
 use crate::tokens::Caller;
 use vestibule_engine::{BoughtView, OrderId, OrderState, Refusal};
-use vestibule_letters::File;
+use vestibule_notifications::File;
 use vestibule_web::Language;
 
 /// Which file of an order.

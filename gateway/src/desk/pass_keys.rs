@@ -3,7 +3,7 @@
 use super::state::Desk;
 use crate::ground::fault::Fault;
 use vestibule_engine::PassKey;
-use vestibule_letters::passes::{PassKeys, stored_pass_keys};
+use vestibule_notifications::passes::{PassKeys, stored_pass_keys};
 
 impl Desk {
     /// The pass keys. If the cluster has none yet, this makes them.

@@ -4,8 +4,8 @@ use crate::ground::config::HeavyWork;
 use crate::ground::recent::Recent;
 use std::sync::{Arc, OnceLock};
 use vestibule_engine::{Credentials, GateView, OrganisationId, ShowtimeId, Strength, Team, Timestamp, UserId};
-use vestibule_proofs::password::Pool;
-use vestibule_proofs::provider::Provider;
+use vestibule_auth::password::Pool;
+use vestibule_auth::provider::Provider;
 
 /// A session that has not ended, and what sales may ask about its account.
 #[derive(Debug, Clone)]

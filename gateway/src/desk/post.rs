@@ -10,7 +10,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{AskErrand, Errand, GroupId, OrganisationId, Outcome, Refusal, Sequence, ShardCommand};
-use vestibule_letters::{House, Writer, sinks};
+use vestibule_notifications::{House, Writer, sinks};
 use vestibule_web::views::Relayed;
 
 /// For how long it is believed what relays send.

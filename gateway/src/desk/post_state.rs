@@ -8,7 +8,7 @@ use tokio::time::Instant;
 use vestibule_cluster::ClusterCalls;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_engine::GroupId;
-use vestibule_letters::{Mailbox, OwnHosts, Reader};
+use vestibule_notifications::{Mailbox, OwnHosts, Reader};
 use vestibule_web::views::Relayed;
 
 pub(crate) struct Post {

@@ -9,8 +9,8 @@ use crate::tokens::Caller;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_engine::{BoughtView, OrderId, Outcome, RenewLink, ShardCommand};
-use vestibule_letters::links::LinkKey;
-use vestibule_letters::passes::Pass;
+use vestibule_notifications::links::LinkKey;
+use vestibule_notifications::passes::Pass;
 
 /// How long the key is kept. It changes only if a cluster is restored to a time before it had one.
 const KEY_AGE_MAX: Duration = Duration::from_secs(60);

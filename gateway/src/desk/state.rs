@@ -23,7 +23,7 @@ use tokio::time::Instant;
 use vestibule_cluster::admin::Admin;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{Cluster, ClusterCalls};
-use vestibule_letters::links::LinkKey;
+use vestibule_notifications::links::LinkKey;
 
 /// How many payments are followed up at once after their requests have ended.
 const RETRIES_MAX: usize = 1_024;

@@ -16,8 +16,8 @@ use vestibule_engine::{
     Errand, GroupId, LaneFilter, LaneView, Lanes, PARKED_PER_ANSWER_MAX, Redeliver, Refusal, Remedy, RequestId,
     ShardCommand, Try,
 };
-use vestibule_letters::sinks::WEBHOOKS;
-use vestibule_letters::{ENDPOINTS_MAX, Endpoint, Off, SECRET_OVERLAP, endpoint_named, is_of_type};
+use vestibule_notifications::sinks::WEBHOOKS;
+use vestibule_notifications::{ENDPOINTS_MAX, Endpoint, Off, SECRET_OVERLAP, endpoint_named, is_of_type};
 
 /// The most tries in the log of an endpoint.
 const LOG_LEN: usize = 100;
@@ -61,7 +61,7 @@ fn mark(request: RequestId) -> u64 {
 
 /// Relays keep the endpoints of a house for a moment. Whatever happens after this wait is sent by the new ones.
 async fn until_relays_know() {
-    sleep(vestibule_letters::AGE_MAX).await;
+    sleep(vestibule_notifications::AGE_MAX).await;
 }
 
 impl Desk {

@@ -164,14 +164,14 @@ impl Gateway {
     }
 
     /// Lets organisers name these hosts for webhooks, though they are not on the public internet. Relays need the same.
-    pub fn with_webhook_hosts(self, hosts: vestibule_letters::OwnHosts) -> Self {
+    pub fn with_webhook_hosts(self, hosts: vestibule_notifications::OwnHosts) -> Self {
         self.desk.post.own_hosts.get_or_init(|| hosts);
         self
     }
 
     /// Shows the mail in this box at `/mailbox`, to anybody who asks for a loopback address. That is everybody's tickets, so
     /// it is only for a gateway that no other machine can reach.
-    pub fn with_mailbox(self, mailbox: Arc<vestibule_letters::Mailbox>) -> Self {
+    pub fn with_mailbox(self, mailbox: Arc<vestibule_notifications::Mailbox>) -> Self {
         self.desk.post.mailbox.get_or_init(|| mailbox);
         self
     }

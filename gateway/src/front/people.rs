@@ -5,8 +5,8 @@ use crate::desk::people::{erasure_line, erasures_in};
 use crate::ground::fault::Fault;
 use std::time::Duration;
 use vestibule_engine::{Millis, SESSION_LIFE};
-use vestibule_proofs::password::Pool;
-use vestibule_proofs::provider::Provider;
+use vestibule_auth::password::Pool;
+use vestibule_auth::provider::Provider;
 
 /// What becomes of the keys that new ones replace.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

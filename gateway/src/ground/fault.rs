@@ -36,14 +36,14 @@ pub(crate) enum Fault {
     #[error("this needs a sign-in of the last ten minutes, with a second factor if the account has one")]
     SignInAgain,
     #[error(transparent)]
-    WeakPassword(#[from] vestibule_proofs::password::Weakness),
+    WeakPassword(#[from] vestibule_auth::password::Weakness),
     #[error("there is no such API key")]
     NoSuchKey,
     /// With a code of OAuth 2.
     #[error("{1}")]
     OAuth(Code, &'static str),
     #[error(transparent)]
-    Busy(#[from] vestibule_proofs::password::Busy),
+    Busy(#[from] vestibule_auth::password::Busy),
     /// It may be tried again in so many seconds.
     #[error("there were too many tries for this address")]
     TooOften(u32),
@@ -328,10 +328,10 @@ impl From<CallError> for Fault {
     }
 }
 
-impl From<vestibule_letters::LetterError> for Fault {
-    fn from(error: vestibule_letters::LetterError) -> Self {
+impl From<vestibule_notifications::LetterError> for Fault {
+    fn from(error: vestibule_notifications::LetterError) -> Self {
         match error {
-            vestibule_letters::LetterError::Cluster(error) => error.into(),
+            vestibule_notifications::LetterError::Cluster(error) => error.into(),
             error => Self::internal(error),
         }
     }

@@ -2,7 +2,7 @@
 
 use super::fault::{Fault, out_of_bounds};
 use vestibule_engine::BUYER_LEN_MAX;
-pub(crate) use vestibule_letters::links::order_number;
+pub(crate) use vestibule_notifications::links::order_number;
 
 /// Refuses control characters in a name or title, and text of which nothing is visible.
 pub(crate) fn check_name(field: &str, text: &str) -> Result<(), Fault> {

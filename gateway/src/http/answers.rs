@@ -37,7 +37,7 @@ pub(crate) fn replayed(mut response: Response, replayed: bool) -> Response {
 }
 
 /// A file of a buyer's, to be saved or opened.
-pub(crate) fn download(file: vestibule_letters::File) -> Result<Response, Problem> {
+pub(crate) fn download(file: vestibule_notifications::File) -> Result<Response, Problem> {
     let charset = if file.media_type.starts_with("text/") { "; charset=utf-8" } else { "" };
     let value = |text: String| HeaderValue::try_from(text).map_err(Problem::internal);
     let headers = [

@@ -4,7 +4,7 @@ use crate::desk::DeadLetters;
 use vestibule_api::bodies::webhooks::{DeadLettersBody, LaneBody, SinkBody};
 use vestibule_api::time::Time;
 use vestibule_engine::{LaneView, OrderId, SinkView};
-use vestibule_letters::{endpoint_name, sinks};
+use vestibule_notifications::{endpoint_name, sinks};
 
 pub(crate) fn dead_letters_body(found: DeadLetters) -> DeadLettersBody {
     let sink = |SinkView { sink, waits_since, parked, given_up, .. }| SinkBody {

@@ -4,7 +4,7 @@ use super::problem::Problem;
 use axum::extract::{FromRequestParts, Path};
 use http::request::Parts;
 use vestibule_api::Code;
-use vestibule_letters::Kind;
+use vestibule_notifications::Kind;
 use vestibule_web::Language;
 
 /// `…/{kind}/{language}`

@@ -6,7 +6,7 @@ use crate::ground::fault::Fault;
 use crate::http::problem::Problem;
 use axum::response::Response;
 use http::{HeaderValue, StatusCode, header};
-use vestibule_letters::Letter;
+use vestibule_notifications::Letter;
 
 /// It runs no script, loads nothing, and has no origin. Its links open in a new tab.
 const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'; \

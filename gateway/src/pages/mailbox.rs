@@ -15,7 +15,7 @@ use http::{StatusCode, header};
 use std::net::IpAddr;
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_letters::{Letter, Mailbox};
+use vestibule_notifications::{Letter, Mailbox};
 use vestibule_web::View;
 use vestibule_web::views::{MailRow, PostPage};
 

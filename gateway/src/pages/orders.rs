@@ -19,7 +19,7 @@ use vestibule_engine::{
     Money, OrderId, OrderState as State, OrderView, PaymentId, PaymentOutcome, SEAT_COMPANION, SEAT_WHEELCHAIR,
     Timestamp,
 };
-use vestibule_letters::passes::{self, Spot};
+use vestibule_notifications::passes::{self, Spot};
 use vestibule_web::View;
 use vestibule_web::views::{
     Awaited, HoldItem, MoneyBack, Notice, Order, OrderState, Pass, PassState, Problem as Shown,

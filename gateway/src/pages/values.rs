@@ -5,8 +5,8 @@ pub(super) use crate::ground::typed::order_number;
 use crate::mirror::{Layout, OnTheBill, Showtime};
 use std::collections::BTreeMap;
 use vestibule_engine::{CategoryCounts, HoldId, Places, SeatId, Timestamp};
-use vestibule_letters::passes::{self, Spot};
-use vestibule_letters::seats;
+use vestibule_notifications::passes::{self, Spot};
+use vestibule_notifications::seats;
 use vestibule_web::views::{HoldItem, Moment, Money, Pass, PassState, PriceGroup, SeatKind, SeatName, Show};
 
 pub(super) fn money(money: vestibule_engine::Money) -> Money {

@@ -20,7 +20,7 @@ use vestibule_api::bodies::mail::{
 };
 use vestibule_api::time::Time;
 use vestibule_engine::{Contact, HolderMessage, OrderId, ShowtimeId, TicketId};
-use vestibule_letters::{Kind, Wording, colour_text};
+use vestibule_notifications::{Kind, Wording, colour_text};
 use vestibule_web::Language;
 
 type Answer = Result<Response, Problem>;

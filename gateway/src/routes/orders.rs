@@ -17,7 +17,7 @@ use vestibule_api::bodies::orders::{OrderBody, OrderInput, Payer, PlacesInput, R
 use vestibule_api::bodies::passes::{PassBody, PassList, PassState};
 use vestibule_api::bodies::seating::SeatBody;
 use vestibule_engine::{CategoryId, OrderId};
-use vestibule_letters::passes::{Pass, Spot};
+use vestibule_notifications::passes::{Pass, Spot};
 
 /// `POST /orders`
 pub(super) async fn create(

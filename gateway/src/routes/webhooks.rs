@@ -20,7 +20,7 @@ use vestibule_api::bodies::webhooks::{
 };
 use vestibule_api::time::Time;
 use vestibule_engine::Remedy;
-use vestibule_letters::{Endpoint, Off, endpoint_name};
+use vestibule_notifications::{Endpoint, Off, endpoint_name};
 
 type Answer = Result<Response, Problem>;
 

@@ -8,7 +8,7 @@ use super::ring::KeyRing;
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::hmac;
 use vestibule_engine::{ShowtimeId, Timestamp};
-use vestibule_letters::links::{LETTERS, digit};
+use vestibule_notifications::links::{LETTERS, digit};
 
 /// The number of letters after the name, in groups of four.
 const LETTERS_LEN: u32 = 24;

@@ -11,7 +11,7 @@ use vestibule_engine::{
     OrganisationId, Origin, Outcome, PasswordHash, PeopleCommand, Proof, Purpose, Rank, Registration, RequestId,
     ShardCommand, ShowtimeId, StaffCommand, TeamChange, UserId, Wishes, fingerprint,
 };
-use vestibule_letters::Letter;
+use vestibule_notifications::Letter;
 
 const ANN: &str = "ann@example.org";
 const PASSWORD: PasswordHash = PasswordHash { memory: 8, passes: 1, salt: [1; 16], hash: [2; 32] };

@@ -86,7 +86,7 @@ async fn work_counts_for_who_was_asked_for_it_and_for_a_while() {
     let post = Post::open().await;
     let (world, (show, join)) = (&post.world, sale(&post, "fifo", json!({"proofOfWork": true})).await);
     let (ann, bob) = (world.guest().await, world.guest().await);
-    let solved = vestibule_proofs::work::solve(&world.ok(&ann, &format!("GET {show}/challenge"), Null).await).unwrap();
+    let solved = vestibule_auth::work::solve(&world.ok(&ann, &format!("GET {show}/challenge"), Null).await).unwrap();
     let pass =
         async |token: &str| world.api(token, &format!("POST {show}/entry"), json!({"altcha": solved})).await.status;
     assert_eq!(world.result(&ann, &join).await, "not_eligible");

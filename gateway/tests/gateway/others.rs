@@ -11,7 +11,7 @@ use jsonwebtoken::jwk::JwkSet;
 use jsonwebtoken::{Algorithm, DecodingKey, Validation};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use vestibule_proofs::provider::{self, challenge_of};
+use vestibule_auth::provider::{self, challenge_of};
 use vestibule_servers::Issuer;
 
 fn with_providers(world: &World, settings: &str) -> World {

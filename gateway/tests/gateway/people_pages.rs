@@ -6,7 +6,7 @@ use crate::support::shop::{HOUSE, MINUTE, SECOND, text};
 use http::StatusCode;
 use serde_json::{Value, json};
 use vestibule_cluster::seams::Clock;
-use vestibule_proofs::{code, provider, work};
+use vestibule_auth::{code, provider, work};
 
 const PASSWORD: &str = " purple lamp under water ";
 const TEAM: &str = "/organiser/team";

@@ -6,7 +6,7 @@ use crate::courier::shortened;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{NoteMailBounce, ShardCommand};
-use vestibule_letters::{LetterError, Writer};
+use vestibule_notifications::{LetterError, Writer};
 use vestibule_mail::{Bounce, Inbox, MESSAGES_PER_READ_MAX};
 
 /// The reader of a mailbox for bounces.

@@ -7,7 +7,7 @@ use vestibule_api::events::{Audience, EVENT_TYPES, EventEnvelope};
 use vestibule_brokers::{Broker, Message, Unpublished};
 use vestibule_cluster::CallError;
 use vestibule_engine::{EventRecord, GroupId, Lane};
-use vestibule_letters::Writer;
+use vestibule_notifications::Writer;
 
 pub(crate) struct BrokerCourier {
     pub(crate) sink: String,

@@ -11,7 +11,7 @@ use vestibule_cluster::CallError;
 use vestibule_engine::{
     ERASED_ADDRESS, Errand, Event, EventRecord, GroupId, Lane, NoteMailBounce, OrderId, OrganisationId, ShardCommand,
 };
-use vestibule_letters::{Letter, LetterError, Mailbox, Writer, sinks};
+use vestibule_notifications::{Letter, LetterError, Mailbox, Writer, sinks};
 use vestibule_mail::{Mail, Part, Smtp, Unsent};
 
 const RESENT_PER_HOUR: usize = 300;
@@ -163,7 +163,7 @@ impl MailCourier {
 
 /// Makes the files of a letter, which takes some milliseconds.
 fn mail_of(id: String, letter: Letter) -> Result<Mail, LetterError> {
-    let parts = |files: Vec<vestibule_letters::File>| {
+    let parts = |files: Vec<vestibule_notifications::File>| {
         files.into_iter().map(|file| Part { name: file.name, media_type: file.media_type, bytes: file.bytes }).collect()
     };
     let (inline, attachments) = (parts(letter.pictures()?), parts(letter.attachments()?));

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_cluster::CallError;
 use vestibule_engine::{EventRecord, GroupId, Lane};
-use vestibule_letters::{Writer, fill, sinks, unknown_placeholder};
+use vestibule_notifications::{Writer, fill, sinks, unknown_placeholder};
 use vestibule_outbound::{Address, Outbound};
 
 /// What the texts of a body may name.

@@ -12,7 +12,7 @@ use vestibule_api::events::{Audience, EVENT_TYPES, EventEnvelope, TRIAL_TYPE};
 use vestibule_api::time::time_text;
 use vestibule_cluster::CallError;
 use vestibule_engine::{AskErrand, Errand, Event, EventRecord, GroupId, Lane, OrganisationId, ShardCommand};
-use vestibule_letters::{Endpoint, Off, OwnHosts, Writer, endpoint_name, sinks};
+use vestibule_notifications::{Endpoint, Off, OwnHosts, Writer, endpoint_name, sinks};
 use vestibule_outbound::{Outbound, OutboundError};
 
 /// The pauses of a parked lane, in minutes: three days in all.

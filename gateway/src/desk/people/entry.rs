@@ -11,7 +11,7 @@ use vestibule_engine::{
     Admits, CODES_AT_ONCE_MAX, Credentials, Denial, Gate, GateView, PeopleAnswer, PeopleCommand, PeopleQuery, Refusal,
     ShardCommand, ShowtimeId, UserId, codec, fingerprint,
 };
-use vestibule_proofs::work;
+use vestibule_auth::work;
 
 /// How long a challenge can be solved, in seconds.
 const CHALLENGE_SECS: u64 = 30 * 60;

@@ -9,8 +9,8 @@ use crate::tokens::Caller;
 use vestibule_engine::{
     Account, AccountChange, Authenticator, Denial, Factor, Millis, Passkey, Proof, UserId, fingerprint,
 };
-use vestibule_letters::links::{LETTERS, digit};
-use vestibule_proofs::{code, passkey};
+use vestibule_notifications::links::{LETTERS, digit};
+use vestibule_auth::{code, passkey};
 
 /// How long a page may wait for its passkey.
 const CHALLENGE_LIFE: Millis = Millis::from_secs(10 * 60);

@@ -6,7 +6,7 @@ use crate::ground::fault::Fault;
 use crate::ground::typed;
 use crate::tokens::Caller;
 use vestibule_engine::{AccountChange, AddressKey, Denial, Login, Millis, Origin, Proof, UserId};
-use vestibule_proofs::provider::{Attempt, Failure, Identity, Provider};
+use vestibule_auth::provider::{Attempt, Failure, Identity, Provider};
 
 /// How long somebody may take at the other service.
 const ATTEMPT_LIFE: Millis = Millis::from_secs(15 * 60);

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use vestibule_api::Code;
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_engine::{AccountChange, AddressKey, Millis, Purpose, UserId};
-use vestibule_proofs::provider::{challenge_of, with_query};
+use vestibule_auth::provider::{challenge_of, with_query};
 
 /// How long the tokens of programs live, in seconds.
 const LIFE_SECS: u64 = 15 * 60;

@@ -16,7 +16,7 @@ use vestibule_engine::{
     PeopleAnswer, PeopleCommand, PeopleQuery, Proof, Purpose, Refusal, Registration, Role, Strength, UserId, Wishes,
     fingerprint,
 };
-use vestibule_proofs::password;
+use vestibule_auth::password;
 use vestibule_web::Language;
 
 /// How long a sign-in waits for all groups to adopt who its owner was. The rest is done later.

@@ -164,6 +164,6 @@ pub(crate) async fn set_app(visit: Visit, form: Form) -> Answer {
 async fn draw_app(visit: Visit, account: &Account, secret: &str, forms: Forms) -> Answer {
     let site = visit.desk.site();
     let host = site.origin.split(['/', ':']).nth(3).unwrap_or_default();
-    let address = vestibule_proofs::code::address(secret, host, label(account));
+    let address = vestibule_auth::code::address(secret, host, label(account));
     visit.sheet(Topic::Authenticator { address, secret: secret.to_owned() }, forms).await
 }

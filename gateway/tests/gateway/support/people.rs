@@ -7,7 +7,7 @@ use http::StatusCode;
 use serde_json::{Value, json};
 use vestibule_cluster::seams::Clock;
 use vestibule_engine::{DirectoryCommand, Envelope, GroupId, StaffCommand, TeamChange, codec};
-use vestibule_proofs::code;
+use vestibule_auth::code;
 
 pub const PASSWORD: &str = "plums ripen in october";
 const APP: &[u8; 20] = b"12345678901234567890";

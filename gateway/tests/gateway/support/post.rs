@@ -18,7 +18,7 @@ use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
 use vestibule_cluster::{CallError, ClusterCalls, Consistency};
 use vestibule_engine::{EventRecord, GroupId, Lane};
-use vestibule_letters::{Letter, Mailbox, OwnHosts, Reader, Writer};
+use vestibule_notifications::{Letter, Mailbox, OwnHosts, Reader, Writer};
 use vestibule_relay::{Courier, Delivery, Manner, Relay, Sent, Settings};
 
 /// How long a lane may fail before it is parked.

@@ -11,7 +11,7 @@ use crate::pages::visit::{Visit, patiently};
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_api::Code;
-use vestibule_letters::{Kind, Wording, colour_text};
+use vestibule_notifications::{Kind, Wording, colour_text};
 use vestibule_web::Language;
 use vestibule_web::views::PostPage;
 

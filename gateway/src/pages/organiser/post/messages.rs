@@ -11,7 +11,7 @@ use crate::pages::visit::{Visit, patiently};
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_engine::{MESSAGES_MAX, ShowtimeId};
-use vestibule_letters::Wording;
+use vestibule_notifications::Wording;
 use vestibule_web::Words;
 use vestibule_web::views::{Forms, PostPage};
 

@@ -11,7 +11,7 @@ use crate::pages::form::Form;
 use crate::pages::visit::{FrameSettings, Visit};
 use axum::response::Response;
 use http::StatusCode;
-use vestibule_letters::{House, Kind, Wording, unknown_placeholder};
+use vestibule_notifications::{House, Kind, Wording, unknown_placeholder};
 use vestibule_web::View;
 use vestibule_web::views::{Forms, PostPage};
 

@@ -15,7 +15,7 @@ use axum::extract::Path;
 use axum::response::Response;
 use vestibule_api::events::EVENT_TYPES;
 use vestibule_engine::Remedy;
-use vestibule_letters::{ENDPOINTS_MAX, Endpoint, Off, endpoint_name};
+use vestibule_notifications::{ENDPOINTS_MAX, Endpoint, Off, endpoint_name};
 use vestibule_web::views::{EndpointRow, PostPage, TryRow};
 
 const PATH: &str = "/organiser/webhooks";

@@ -6,7 +6,7 @@
 
 use std::process::Command;
 
-use vestibule_paper::{PaperError, Sheets, Ticket, code_png, pdf};
+use vestibule_documents::{PaperError, Sheets, Ticket, code_png, pdf};
 
 #[test]
 fn two_tickets_are_small_tagged_and_always_the_same() {

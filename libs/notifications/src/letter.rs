@@ -142,7 +142,7 @@ fn paragraphs(text: &str) -> Vec<Vec<String>> {
 
 /// A mail of this house with nothing in it yet.
 pub(crate) fn blank(house: &crate::House, language: Language, subject: String) -> LetterView {
-    let (colour, ink) = (colour_text(house.colour), colour_text(vestibule_paper::text_colour_on(house.colour)));
+    let (colour, ink) = (colour_text(house.colour), colour_text(vestibule_documents::text_colour_on(house.colour)));
     LetterView { language, house: house.name.clone(), colour, ink, subject, ..LetterView::default() }
 }
 

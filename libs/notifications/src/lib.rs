@@ -3,7 +3,7 @@
 //!
 //! ```text
 //!   cluster ──▶ Reader ──▶ Writer ──▶ Facts ──▶ Letter        text and HTML, by `vestibule-web`
-//!                                        └────▶ File          PDF and calendar, by `vestibule-paper`
+//!                                        └────▶ File          PDF and calendar, by `vestibule-documents`
 //! ```
 //!
 //! In reading order:

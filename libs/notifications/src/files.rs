@@ -2,7 +2,7 @@
 
 use crate::error::LetterError;
 use crate::facts::{Facts, Ticket};
-use vestibule_paper::{Appointment, Sheets};
+use vestibule_documents::{Appointment, Sheets};
 
 /// A file with the name under which it is saved.
 #[derive(Debug, Clone)]
@@ -26,7 +26,7 @@ impl Facts {
         let (words, count) = (self.words(), self.tickets.len().to_string());
         let ticket = |(index, ticket): (usize, &Ticket)| {
             let facts = [("pass-name", &self.name), ("price", &ticket.price), ("order", &self.number)];
-            vestibule_paper::Ticket {
+            vestibule_documents::Ticket {
                 count: words.say("pass-count", &[("index", &(index + 1).to_string()), ("count", &count)]),
                 place: ticket.mark.iter().fold(ticket.place.clone(), |place, mark| format!("{place} ({mark})")),
                 facts: facts.into_iter().filter_map(|(id, value)| Some((words.word(id), value.clone()?))).collect(),
@@ -48,7 +48,7 @@ impl Facts {
             notes: notes.into_iter().flatten().collect(),
             made_at_millis: self.now.0,
         };
-        let bytes = vestibule_paper::pdf(&sheets).map_err(LetterError::unmade)?;
+        let bytes = vestibule_documents::pdf(&sheets).map_err(LetterError::unmade)?;
         Ok(File { name: self.pdf_name(), media_type: "application/pdf", bytes })
     }
 
@@ -68,14 +68,14 @@ impl Facts {
             url: String::new(),
             is_canceled: self.show.is_canceled,
         };
-        let (name, bytes) = (self.calendar_name(), vestibule_paper::calendar(&appointment).into_bytes());
+        let (name, bytes) = (self.calendar_name(), vestibule_documents::calendar(&appointment).into_bytes());
         File { name, media_type: "text/calendar", bytes }
     }
 
     /// The codes of the first so many tickets.
     pub(crate) fn pictures(&self, count: usize) -> Result<Vec<File>, LetterError> {
         let picture = |(index, ticket): (usize, &Ticket)| {
-            let bytes = vestibule_paper::code_png(&ticket.code).map_err(LetterError::unmade)?;
+            let bytes = vestibule_documents::code_png(&ticket.code).map_err(LetterError::unmade)?;
             Ok(File { name: picture_name(index), media_type: "image/png", bytes })
         };
         self.tickets.iter().take(count).enumerate().map(picture).collect()
