@@ -21,20 +21,20 @@
 
 #![warn(clippy::disallowed_methods, clippy::disallowed_types)]
 
-mod desk;
+mod services;
 pub mod drand;
-mod front;
-mod ground;
+mod server;
+mod common;
 mod http;
 mod live;
-mod mirror;
+mod cache;
 mod pages;
 mod presence;
 mod routes;
 mod tokens;
 
-pub use front::{Gateway, GatewayError, OldKeys, OrganizerToken, duties, rights, serve};
-pub use ground::config::{GatewayConfig, HeavyWork};
+pub use server::{Gateway, GatewayError, OldKeys, OrganizerToken, duties, rights, serve};
+pub use common::config::{GatewayConfig, HeavyWork};
 pub use routes::openapi;
 // Release ccc2cee exported `Right` and `Who` in a module named `rights`, too.
 pub use vestibule_api::rights::{self, Duty, Right, Scope, Scopes, Who};

@@ -1,7 +1,7 @@
 //! Fetches rounds from the configured addresses, and from no others.
 
 use super::chain::{BadRound, Chain};
-use crate::ground::blocking::Heavy;
+use crate::common::blocking::Heavy;
 use std::time::Duration;
 use vestibule_outbound::{Address, Answer, Outbound, OutboundError};
 

@@ -3,9 +3,9 @@
 use super::language;
 use super::problem::Problem;
 use super::session::{self, Session, buyer_cookie, cookie, no_organiser, set_cookie};
-use crate::desk::Desk;
-use crate::desk::people::{Arrival, Entered};
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::Desk;
+use crate::services::people::{Arrival, Entered};
+use crate::common::idempotency::IdempotencyKey;
 use crate::tokens::Caller;
 use http::{HeaderMap, HeaderValue, header};
 use vestibule_engine::Strength;

@@ -1,7 +1,7 @@
 //! Answers of JSON, and the headers that say how fresh they are.
 
 use super::problem::Problem;
-use crate::mirror::Status;
+use crate::cache::Status;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use http::{HeaderValue, StatusCode, header};

@@ -1,7 +1,7 @@
 //! Who asks, where everybody may ask.
 
 use super::extract::Query;
-use crate::desk::Desk;
+use crate::services::Desk;
 use crate::presence::Stay;
 use crate::tokens::Caller;
 use axum::extract::{FromRequestParts, RawPathParams};

@@ -1,6 +1,6 @@
 //! What a request knows of its connection.
 
-use crate::ground::metrics::Counted;
+use crate::common::metrics::Counted;
 use std::sync::Arc;
 use tokio::sync::OwnedSemaphorePermit;
 

@@ -1,6 +1,6 @@
 //! Dead letters as both faces show them.
 
-use crate::desk::DeadLetters;
+use crate::services::DeadLetters;
 use vestibule_api::bodies::webhooks::{DeadLettersBody, LaneBody, SinkBody};
 use vestibule_api::time::Time;
 use vestibule_engine::{LaneView, OrderId, SinkView};

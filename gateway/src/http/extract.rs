@@ -1,8 +1,8 @@
 //! What handlers take from a request, and the problems when it is missing or malformed.
 
 use super::problem::Problem;
-use crate::desk::Desk;
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::Desk;
+use crate::common::idempotency::IdempotencyKey;
 use axum::extract::{FromRequest, FromRequestParts, RawPathParams, Request};
 use bytes::Bytes;
 use http::header;

@@ -1,8 +1,8 @@
 //! The language of a page: the one that was chosen, or the best one that the browser accepts.
 
 use super::session;
-use crate::desk::Desk;
-use crate::ground::site::Site;
+use crate::services::Desk;
+use crate::common::site::Site;
 use axum::extract::FromRequestParts;
 use http::request::Parts;
 use http::{HeaderMap, header};

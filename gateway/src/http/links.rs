@@ -1,7 +1,7 @@
 //! Links that open on another device what somebody has in a showtime.
 
-use crate::desk::Desk;
-use crate::ground::fault::Fault;
+use crate::services::Desk;
+use crate::common::fault::Fault;
 use crate::tokens::PlaceGrant;
 use vestibule_engine::{OrderId, Timestamp};
 

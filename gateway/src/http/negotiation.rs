@@ -1,8 +1,8 @@
 //! Answers with a shared body, in the form and the encoding that a client asks for.
 
 use super::problem::Problem;
-use crate::ground::blocking::Heavy;
-use crate::ground::shared_body::{SharedBody, TaggedBody};
+use crate::common::blocking::Heavy;
+use crate::common::shared_body::{SharedBody, TaggedBody};
 use axum::body::Body;
 use axum::response::Response;
 use bytes::Bytes;

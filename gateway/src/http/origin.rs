@@ -1,6 +1,6 @@
 //! Origins as browsers write them: reads the public address, and tells whether a request comes from it.
 
-use crate::ground::site::Site;
+use crate::common::site::Site;
 use http::{HeaderMap, HeaderValue, Uri, header};
 
 /// Why an address cannot be the public one.

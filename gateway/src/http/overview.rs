@@ -1,6 +1,6 @@
 //! The state of the cluster, as operators get it.
 
-use crate::desk::ClusterOverview;
+use crate::services::ClusterOverview;
 use vestibule_api::bodies::cluster::{ClusterBody, FollowerBody, GroupBody, LedBody, NodeBody, ReportBody};
 use vestibule_api::time::Time;
 use vestibule_cluster::admin::{Led, Trouble, is_short_of_memory, version, voters};

@@ -17,9 +17,9 @@
 //! cookies are ignored.
 
 use super::problem::Problem;
-use crate::desk::Desk;
-use crate::ground::fault::Fault;
-use crate::ground::site::Site;
+use crate::services::Desk;
+use crate::common::fault::Fault;
+use crate::common::site::Site;
 use crate::tokens::{Caller, Grant, Verified, Via};
 use axum::extract::{FromRequestParts, RawPathParams};
 use base64::Engine;

@@ -3,8 +3,8 @@
 
 use super::problem::Problem;
 use super::session;
-use crate::desk::Desk;
-use crate::ground::effects;
+use crate::services::Desk;
+use crate::common::effects;
 use crate::tokens::{Caller, Via};
 use axum::extract::{FromRequestParts, RawPathParams, Request, State};
 use axum::handler::Handler;
@@ -33,7 +33,7 @@ macro_rules! table {
             $crate::http::table::table!(@need $who $($($need)+)?),
         )),+];
 
-        pub(crate) fn $router(desk: &std::sync::Arc<$crate::desk::Desk>) -> axum::Router<std::sync::Arc<$crate::desk::Desk>> {
+        pub(crate) fn $router(desk: &std::sync::Arc<$crate::services::Desk>) -> axum::Router<std::sync::Arc<$crate::services::Desk>> {
             axum::Router::new()$(.route(concat!($base, $path), $crate::http::table::guarded(
                 desk,
                 (vestibule_api::rights::Who::$who, $crate::http::table::table!(@need $who $($($need)+)?)),

@@ -1,12 +1,12 @@
 //! `GET /showtimes/{id}/queue/live`: the public status of a line, as server-sent events.
 
-use crate::desk::Desk;
-use crate::ground::metrics::StreamEnd;
-use crate::ground::streams::{HEARTBEAT, OpenStream};
+use crate::services::Desk;
+use crate::common::metrics::StreamEnd;
+use crate::common::streams::{HEARTBEAT, OpenStream};
 use crate::http::asker::Watcher;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
-use crate::mirror::{Showtime, Status, StatusEvent};
+use crate::cache::{Showtime, Status, StatusEvent};
 use crate::presence::Stay;
 use axum::body::Body;
 use axum::extract::State;

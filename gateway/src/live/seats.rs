@@ -1,13 +1,13 @@
 //! `GET /showtimes/{id}/live`: the seats of a showtime over a WebSocket, first all of them and then the changes.
 
-use crate::desk::Desk;
-use crate::ground::metrics::StreamEnd;
-use crate::ground::streams::{HEARTBEAT, OpenStream};
+use crate::services::Desk;
+use crate::common::metrics::StreamEnd;
+use crate::common::streams::{HEARTBEAT, OpenStream};
 use crate::http::asker::Watcher;
 use crate::http::connection::Connection;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
-use crate::mirror::{Rendered, Showtime};
+use crate::cache::{Rendered, Showtime};
 use axum::Extension;
 use axum::extract::State;
 use axum::extract::ws::rejection::WebSocketUpgradeRejection;

@@ -2,9 +2,9 @@
 
 use super::values::moment;
 use super::visit::Visit;
-use crate::desk::{Desk, PICTURE};
+use crate::services::{Desk, PICTURE};
 use crate::http::problem::Problem;
-use crate::mirror::{OnTheBill, PictureName, Showtime};
+use crate::cache::{OnTheBill, PictureName, Showtime};
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
 use http::header;

@@ -1,8 +1,8 @@
 //! The HTTP calls for those who write programs: the document that programs read, as a page.
 
 use super::html::html;
-use crate::desk::Desk;
-use crate::ground::shared_body::SharedBody;
+use crate::services::Desk;
+use crate::common::shared_body::SharedBody;
 use crate::http::negotiation::takes_gzip;
 use crate::http::problem::Problem;
 use crate::routes::DOCUMENT;

@@ -1,7 +1,7 @@
 //! What a sale asks of those who take part, as its page tells it.
 
 use super::visit::Visit;
-use crate::desk::Desk;
+use crate::services::Desk;
 use crate::http::problem::Problem;
 use crate::http::session;
 use std::time::Duration;

@@ -1,7 +1,7 @@
 //! Style sheet, scripts and pictures of the pages, built into this program.
 
-use crate::desk::Desk;
-use crate::ground::shared_body::SharedBody;
+use crate::services::Desk;
+use crate::common::shared_body::SharedBody;
 use crate::http::problem::Problem;
 use axum::extract::{Path, State};
 use axum::response::Response;

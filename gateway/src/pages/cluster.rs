@@ -4,7 +4,7 @@
 use super::form::Form;
 use super::values::moment;
 use super::visit::{FrameSettings, Visit};
-use crate::desk::ClusterOverview;
+use crate::services::ClusterOverview;
 use crate::http::extract::Query;
 use crate::http::overview::cluster_body;
 use crate::http::problem::Problem;

@@ -3,7 +3,7 @@
 use super::form::Form;
 use super::values::moment;
 use super::visit::{FrameSettings, Visit};
-use crate::desk::LaneName;
+use crate::services::LaneName;
 use crate::http::dead_letters::dead_letters_body;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;

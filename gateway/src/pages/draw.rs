@@ -6,7 +6,7 @@ use super::visit::{FrameSettings, Visit};
 use crate::drand::Chain;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
-use crate::mirror::Showtime;
+use crate::cache::Showtime;
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;

@@ -3,9 +3,9 @@
 use super::typed::TypedBefore;
 use super::upload::parts;
 use super::visit::Visit;
-use crate::desk::Desk;
-use crate::ground::fault::{Fault, TokenFault};
-use crate::ground::idempotency::{IdempotencyKey, digest};
+use crate::services::Desk;
+use crate::common::fault::{Fault, TokenFault};
+use crate::common::idempotency::{IdempotencyKey, digest};
 use crate::http::extract::read_body;
 use crate::http::problem::Problem;
 use crate::http::session;

@@ -7,7 +7,7 @@ use super::scene::{path_of, pay_path_of};
 use super::seats::wishes::{self, Asked};
 use super::showtime::{Refused, again};
 use super::visit::{Confirmation, Visit, patiently};
-use crate::desk::{Desk, Found, HeldHere, SeatRequest, Shopper, best_of};
+use crate::services::{Desk, Found, HeldHere, SeatRequest, Shopper, best_of};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::tokens::Caller;

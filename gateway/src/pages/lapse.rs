@@ -7,7 +7,7 @@ use super::form::Form;
 use super::scene::{Scene, path_of};
 use super::values::{items, total};
 use super::visit::{Visit, patiently};
-use crate::desk::{Desk, SeatRequest, seat_ids};
+use crate::services::{Desk, SeatRequest, seat_ids};
 use crate::http::problem::Problem;
 use vestibule_api::Code;
 use vestibule_api::since::Since;

@@ -1,8 +1,8 @@
 //! A mail within a page. It has styles of its own, which no page may have, so it is a document of its own in a frame.
 
 use super::html::html;
-use crate::desk::Desk;
-use crate::ground::fault::Fault;
+use crate::services::Desk;
+use crate::common::fault::Fault;
 use crate::http::problem::Problem;
 use axum::response::Response;
 use http::{HeaderValue, StatusCode, header};

@@ -3,8 +3,8 @@
 use super::letter_frame::framed;
 use super::values::moment;
 use super::visit::{FrameSettings, Visit};
-use crate::desk::Desk;
-use crate::ground::fault::Fault;
+use crate::services::Desk;
+use crate::common::fault::Fault;
 use crate::http::answers::download;
 use crate::http::problem::Problem;
 use axum::extract::{FromRequestParts, Path, State};

@@ -2,7 +2,7 @@
 
 use super::values::{moment, money};
 use super::visit::{Visit, patiently};
-use crate::desk::{Instructions, OrderHere, OrderMoney, Repayment, Stage};
+use crate::services::{Instructions, OrderHere, OrderMoney, Repayment, Stage};
 use crate::http::problem::Problem;
 use vestibule_engine::{OrderChanged, OrderState, OrderView, TransactionKind, TransactionState};
 use vestibule_payments::bank::reference::in_blocks;

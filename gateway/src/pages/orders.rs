@@ -7,12 +7,12 @@ use super::order_money;
 use super::scene::bill_of;
 use super::values::{self, items, kinds, listed_at, money, order_number, secs_until, show};
 use super::visit::{FrameSettings, Visit, notice_of, patiently};
-use crate::desk::{OrderHere, left_of};
-use crate::ground::fault::no_such_order;
+use crate::services::{OrderHere, left_of};
+use crate::common::fault::no_such_order;
 use crate::http::extract::{Id, Query};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
-use crate::mirror::{OnTheBill, Showtime};
+use crate::cache::{OnTheBill, Showtime};
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::{

@@ -6,7 +6,7 @@
 use super::scene::{bill_of, path_of};
 use super::values::{moment, show};
 use super::visit::{FrameSettings, Visit};
-use crate::desk::Desk;
+use crate::services::Desk;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::http::session::place_cookie;

@@ -2,7 +2,7 @@
 
 use super::html::html;
 use super::turns::turns;
-use crate::desk::Desk;
+use crate::services::Desk;
 use crate::http::language;
 use crate::http::problem::Problem;
 use crate::http::session::{Session, kept_queues};

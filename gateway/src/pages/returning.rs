@@ -3,8 +3,8 @@
 use super::orders::order_path;
 use super::values::order_number;
 use super::visit::{FrameSettings, Visit, patiently};
-use crate::desk::Stage;
-use crate::ground::fault::no_such_order;
+use crate::services::Stage;
+use crate::common::fault::no_such_order;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use axum::extract::Path;

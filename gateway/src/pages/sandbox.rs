@@ -3,7 +3,7 @@
 use super::form::Form;
 use super::values::{money, order_number};
 use super::visit::{FrameSettings, Visit, patiently};
-use crate::desk::return_path;
+use crate::services::return_path;
 use crate::http::problem::Problem;
 use axum::extract::Path;
 use axum::response::Response;

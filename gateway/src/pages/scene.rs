@@ -1,8 +1,8 @@
 //! What all pages of a showtime are made from.
 
 use super::values;
-use crate::desk::{Channel, Desk, Standing};
-use crate::mirror::{OnTheBill, Showtime, Status};
+use crate::services::{Channel, Desk, Standing};
+use crate::cache::{OnTheBill, Showtime, Status};
 use std::sync::Arc;
 use vestibule_engine::{HoldView, Method, QueueState, SeatId, ShowtimeId, ShowtimeView, TicketState, Timestamp};
 use vestibule_web::views::{Moment, Notice, Show};

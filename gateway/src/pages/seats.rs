@@ -8,7 +8,7 @@ pub(super) use details::details;
 use super::form::Form;
 use super::scene::{Scene, pay_path_of};
 use super::values::{items, money, price_groups, secs_until};
-use crate::desk::Desk;
+use crate::services::Desk;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use vestibule_api::Code;
@@ -78,7 +78,7 @@ pub(super) async fn view(
         free: counts.available(),
     });
     let ticket = scene.standing.ticket.as_ref();
-    let in_hold = held.map_or(0, |hold| crate::desk::quantity(&hold.places));
+    let in_hold = held.map_or(0, |hold| crate::services::quantity(&hold.places));
     let of_buyer = status.sale.seats_per_buyer_max.saturating_sub(scene.standing.taken) + in_hold;
     let max_seats = status.sale.seats_per_hold_max.min(of_buyer);
     Ok(Seats {

@@ -4,7 +4,7 @@ use super::orders::keep_seconds;
 use super::scene::bill_of;
 use super::values::{money, show};
 use super::visit::{FrameSettings, Visit, patiently};
-use crate::desk::{left_of, quantity};
+use crate::services::{left_of, quantity};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
 use crate::http::session::cookie;

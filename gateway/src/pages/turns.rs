@@ -6,7 +6,7 @@
 use super::position::{is_in_line, place};
 use super::scene::{self, bill_of};
 use super::values::{secs_until, show};
-use crate::desk::{Desk, Standing};
+use crate::services::{Desk, Standing};
 use crate::http::problem::Problem;
 use crate::http::session::Session;
 use futures::future::join_all;

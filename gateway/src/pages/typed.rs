@@ -1,6 +1,6 @@
 //! What was typed at the checkout. A cookie keeps it while the buyer is on other pages, until the order is placed.
 
-use crate::ground::site::Site;
+use crate::common::site::Site;
 use crate::http::problem::Problem;
 use crate::http::session;
 use base64::Engine;

@@ -1,8 +1,8 @@
 //! Converts values of the cluster into those of the pages.
 
-use crate::desk::OrderHere;
-pub(super) use crate::ground::typed::order_number;
-use crate::mirror::{Layout, OnTheBill, Showtime};
+use crate::services::OrderHere;
+pub(super) use crate::common::typed::order_number;
+use crate::cache::{Layout, OnTheBill, Showtime};
 use std::collections::BTreeMap;
 use vestibule_engine::{CategoryCounts, HoldId, Places, SeatId, Timestamp};
 use vestibule_notifications::passes::{self, Spot};

@@ -1,11 +1,11 @@
 //! What buyers are told of an event, its venues and its seller.
 
-use crate::desk::{Desk, Done, PICTURE, VenueChange};
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::{Desk, Done, PICTURE, VenueChange};
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody, read_body};
 use crate::http::problem::Problem;
-use crate::mirror::PictureName;
+use crate::cache::PictureName;
 use crate::tokens::Caller;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};

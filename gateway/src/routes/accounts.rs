@@ -1,10 +1,10 @@
 //! The account of the caller.
 
 use super::orders::order_body;
-use crate::desk::Desk;
-use crate::desk::people::FactorName;
-use crate::ground::fault::{Fault, out_of_bounds};
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::Desk;
+use crate::services::people::FactorName;
+use crate::common::fault::{Fault, out_of_bounds};
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::json;
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::links::short_link;

@@ -1,7 +1,7 @@
 //! Operators manage the cluster. Changes that take time are recorded and answered at once: `GET /admin/cluster` shows
 //! their progress.
 
-use crate::desk::Desk;
+use crate::services::Desk;
 use crate::http::answers::json;
 use crate::http::extract::{Body, NoBody, Query};
 use crate::http::overview::cluster_body;

@@ -1,8 +1,8 @@
 //! Correcting a showtime that is on sale, and calling it off.
 
 use super::showtimes::describe;
-use crate::desk::{Desk, NewStart};
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::{Desk, NewStart};
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::{json, replayed};
 use crate::http::extract::{Body, Id};
 use crate::http::problem::Problem;

@@ -1,7 +1,7 @@
 //! Areas for standing, while they sell.
 
-use crate::desk::{AreaNow, Desk};
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::{AreaNow, Desk};
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::{json, replayed};
 use crate::http::extract::{Body, Id};
 use crate::http::problem::Problem;

@@ -1,8 +1,8 @@
 //! Guests, and the public keys.
 
-use crate::desk::Desk;
-use crate::ground::fault::{Fault, TokenFault};
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::Desk;
+use crate::common::fault::{Fault, TokenFault};
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::json;
 use crate::http::answers::json_bytes;
 use crate::http::extract::NoBody;

@@ -1,7 +1,7 @@
 //! Seats that are kept back.
 
-use crate::desk::{Desk, seat_ids};
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::{Desk, seat_ids};
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::{json, replayed};
 use crate::http::extract::{Body, Id};
 use crate::http::problem::Problem;

@@ -1,8 +1,8 @@
 //! Orders as organisers see them.
 
 use super::orders::order_body;
-use crate::desk::{Desk, OrderSearch};
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::{Desk, OrderSearch};
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::links::place_link;

@@ -1,6 +1,6 @@
 //! Channels: codes that open them.
 
-use crate::desk::Desk;
+use crate::services::Desk;
 use crate::http::answers::json;
 use crate::http::extract::{Id, OptionalBody};
 use crate::http::problem::Problem;

@@ -1,9 +1,9 @@
 //! Drafts: `POST /showtimes` with `draft`, and the calls that change one.
 
 use super::paging::page;
-use crate::desk::{Crowd, Desk, Done, Draft, DraftChange, Gap, Named, Outline, SaleChange};
-use crate::ground::fault::no_such_event;
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::{Crowd, Desk, Done, Draft, DraftChange, Gap, Named, Outline, SaleChange};
+use crate::common::fault::no_such_event;
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::{json, replayed};
 use crate::http::etag::{expected_version, with_version};
 use crate::http::extract::{Body, Id, NoBody, Query};

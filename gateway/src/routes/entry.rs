@@ -1,9 +1,9 @@
 //! Who may take part in a sale.
 
-use crate::desk::Desk;
-use crate::desk::people::Shown;
-use crate::ground::fault::out_of_bounds;
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::Desk;
+use crate::services::people::Shown;
+use crate::common::fault::out_of_bounds;
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::json;
 use crate::http::extract::{Body, Id, OptionalBody};
 use crate::http::problem::Problem;

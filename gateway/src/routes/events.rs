@@ -1,14 +1,14 @@
 //! The catalogue.
 
-use crate::desk::{Desk, EventChange};
-use crate::ground::idempotency::IdempotencyKey;
-use crate::ground::shared_body::SharedBody;
+use crate::services::{Desk, EventChange};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::shared_body::SharedBody;
 use crate::http::answers::{json, replayed};
 use crate::http::etag::{expected_version, with_version};
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::problem::Problem;
 use crate::http::session::AnyOrganiser;
-use crate::mirror::{Calendar, EventsFound};
+use crate::cache::{Calendar, EventsFound};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};

@@ -1,6 +1,6 @@
 //! Health checks and metrics.
 
-use crate::desk::Desk;
+use crate::services::Desk;
 use crate::http::answers::json;
 use crate::http::problem::Problem;
 use axum::extract::State;

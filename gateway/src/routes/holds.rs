@@ -1,7 +1,7 @@
 //! Holds: seats kept for a buyer for a while.
 
-use crate::desk::{Desk, Done, HeldHere, SeatRequest};
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::{Desk, Done, HeldHere, SeatRequest};
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::problem::Problem;

@@ -1,8 +1,8 @@
 //! The ledger, and the files of banks and providers.
 
 use super::reports::{file, kind, slug};
-use crate::desk::{Desk, Ledger, Payout, Span, kind_of, reference_of, way_of};
-use crate::ground::spreadsheet::export_text;
+use crate::services::{Desk, Ledger, Payout, Span, kind_of, reference_of, way_of};
+use crate::common::spreadsheet::export_text;
 use crate::http::answers::json;
 use crate::http::extract::{Query, read_body};
 use crate::http::language::ReaderLanguage;

@@ -1,9 +1,9 @@
 //! The files of an order, and mail to buyers.
 
 use super::queue::in_line_of;
-use crate::desk::Desk;
-use crate::desk::{Done, Paper, Ways, checked_wording};
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::Desk;
+use crate::services::{Done, Paper, Ways, checked_wording};
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::{download, json, replayed};
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::language::ReaderLanguage;

@@ -34,8 +34,8 @@ mod webhooks;
 
 pub(crate) use queue::status_at_hand;
 
-use crate::desk::{Desk, Steering};
-use crate::ground::shared_body::TaggedBody;
+use crate::services::{Desk, Steering};
+use crate::common::shared_body::TaggedBody;
 use crate::http::problem::Problem;
 use crate::http::table::table;
 use crate::live;

@@ -1,8 +1,8 @@
 //! Payments, transfers, and what providers send.
 
 use super::orders::{answer, order_body};
-use crate::desk::{Desk, Done, Instructions, Moved, OrderHere, Paid, Sent, Stage, return_path};
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::{Desk, Done, Instructions, Moved, OrderHere, Paid, Sent, Stage, return_path};
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody, day, read_body};
 use crate::http::problem::Problem;

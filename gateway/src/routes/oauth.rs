@@ -1,6 +1,6 @@
 //! OAuth 2 and OpenID Connect for programs.
 
-use crate::desk::Desk;
+use crate::services::Desk;
 use crate::http::answers::json;
 use crate::http::extract::read_body;
 use crate::http::problem::Problem;

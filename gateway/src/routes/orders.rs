@@ -1,8 +1,8 @@
 //! Orders, their passes and their refunds.
 
-use crate::desk::{Desk, OrderHere, Part, Repayment};
-use crate::ground::fault::no_such_hold;
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::{Desk, OrderHere, Part, Repayment};
+use crate::common::fault::no_such_hold;
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::language::ReaderLanguage;

@@ -1,8 +1,8 @@
 //! The line, for buyers.
 
-use crate::desk::{Desk, Done, Proof, Queued};
-use crate::ground::fault::{Fault, no_such_ticket};
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::{Desk, Done, Proof, Queued};
+use crate::common::fault::{Fault, no_such_ticket};
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::{aged, json, json_bytes, replayed};
 use crate::http::extract::{Id, NoBody};
 use crate::http::links::place_link;

@@ -1,13 +1,13 @@
 //! Figures, sales and guests, as JSON and as files for a spreadsheet.
 
-use crate::desk::{COMPARED_MAX, Desk, Guests, ShowDemand};
-use crate::ground::spreadsheet::{Kind, Table, export_text};
-use crate::ground::zones;
+use crate::services::{COMPARED_MAX, Desk, Guests, ShowDemand};
+use crate::common::spreadsheet::{Kind, Table, export_text};
+use crate::common::zones;
 use crate::http::answers::json;
 use crate::http::extract::{Id, Query};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
-use crate::mirror::Showtime;
+use crate::cache::Showtime;
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};

@@ -1,6 +1,6 @@
 //! The seats, for buyers.
 
-use crate::desk::Desk;
+use crate::services::Desk;
 use crate::http::asker::Asker;
 use crate::http::extract::{Id, Query};
 use crate::http::negotiation::media_asked;

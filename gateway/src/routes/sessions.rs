@@ -1,10 +1,10 @@
 //! Registering and signing in.
 
 use super::accounts::user_body;
-use crate::desk::Desk;
-use crate::desk::people::Entered;
-use crate::ground::fault::Fault;
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::Desk;
+use crate::services::people::Entered;
+use crate::common::fault::Fault;
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::account_cookies::arrival;
 use crate::http::answers::json;
 use crate::http::extract::Body;

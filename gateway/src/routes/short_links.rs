@@ -1,7 +1,7 @@
 //! The short link to the tickets of an order.
 
-use crate::desk::Desk;
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::Desk;
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::{json, replayed};
 use crate::http::extract::{Id, NoBody};
 use crate::http::links::short_link;

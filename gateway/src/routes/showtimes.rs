@@ -1,9 +1,9 @@
 //! Showtimes: puts them on sale, and changes how they are sold.
 
 use super::drafts;
-use crate::desk::{Answers, Crowd, Desk, Draft, NewShowtime, OwnGroup, SaleChange, Settings};
-use crate::ground::fault::no_such_event;
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::{Answers, Crowd, Desk, Draft, NewShowtime, OwnGroup, SaleChange, Settings};
+use crate::common::fault::no_such_event;
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::{aged, json, json_bytes, replayed};
 use crate::http::etag::expected_version;
 use crate::http::extract::{Body, Id, OptionalBody, read_body, read_json};

@@ -1,7 +1,7 @@
 //! Organisers steer a line. Each call answers with its status after that.
 
-use crate::desk::{Desk, Steering};
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::{Desk, Steering};
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::{json_bytes, replayed};
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::problem::Problem;

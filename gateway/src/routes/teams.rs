@@ -1,10 +1,10 @@
 //! The team of a house with its keys, log and privacy; and the organisations of a cluster.
 
 use super::sessions::ACCESS_SECS;
-use crate::desk::Desk;
-use crate::desk::people::{HouseRow, KeyId, NewKey};
-use crate::ground::fault::{Fault, no_such_showtime, out_of_bounds};
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::Desk;
+use crate::services::people::{HouseRow, KeyId, NewKey};
+use crate::common::fault::{Fault, no_such_showtime, out_of_bounds};
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::json;
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::language::ReaderLanguage;

@@ -1,7 +1,7 @@
 //! The description has every route, and what it says of them follows from the code.
 
 use super::{CALLS, DOCUMENT, FIXED};
-use crate::desk::SaleChange;
+use crate::services::SaleChange;
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 use vestibule_api::bodies::sale::SaleInput;

@@ -1,8 +1,8 @@
 //! Venues and their layouts.
 
 use super::paging::page;
-use crate::desk::{Desk, NewVenue, text_of};
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::{Desk, NewVenue, text_of};
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::json;
 use crate::http::answers::replayed;
 use crate::http::extract::{Id, Query, read_body, read_json};

@@ -1,9 +1,9 @@
 //! The endpoints of a house for webhooks, and dead letters for operators.
 
-use crate::desk::Desk;
-use crate::desk::{EndpointChange, LaneName, Logged};
-use crate::ground::fault::out_of_bounds;
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::Desk;
+use crate::services::{EndpointChange, LaneName, Logged};
+use crate::common::fault::out_of_bounds;
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::answers::{json, replayed};
 use crate::http::dead_letters::dead_letters_body;
 use crate::http::extract::{Body, NoBody, OptionalBody};

@@ -4,7 +4,7 @@ use super::caller::{Caller, Grant, Via};
 use super::claims::SIGNED_IN;
 use super::issuer::Tokens;
 use super::ring::{make_keys, make_operator_key, sign_as_operator};
-use crate::ground::fault::Fault;
+use crate::common::fault::Fault;
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::hmac;
 use base64::Engine;

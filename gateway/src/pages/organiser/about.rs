@@ -3,8 +3,8 @@
 use super::change::field_of;
 use super::edited::{Refused, Wrongs, edited, forms};
 use super::planner::clock::ZONES;
-use crate::desk::{Desk, EventChange, Kind, OF_EVENT, OF_SELLER, OF_VENUE, VenueChange};
-use crate::ground::fault::Fault;
+use crate::services::{Desk, EventChange, Kind, OF_EVENT, OF_SELLER, OF_VENUE, VenueChange};
+use crate::common::fault::Fault;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;

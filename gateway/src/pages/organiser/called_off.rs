@@ -1,6 +1,6 @@
 //! Where the pages that steer a sale lead once it is called off: nothing on them makes sense any more.
 
-use crate::mirror::Showtime;
+use crate::cache::Showtime;
 use std::sync::Arc;
 use vestibule_engine::ShowtimeId;
 

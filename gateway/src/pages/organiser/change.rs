@@ -4,7 +4,7 @@ use super::called_off::path_of;
 use super::edited::{Refused, Wrongs, edited, forms};
 use super::planner::clock::Clock;
 use super::planner::prices::{amount_of, write_amount};
-use crate::desk::{Done, NewStart};
+use crate::services::{Done, NewStart};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;

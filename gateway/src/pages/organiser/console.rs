@@ -4,7 +4,7 @@
 use super::course::course;
 use super::figures::figures;
 use super::seen::{Field, marks, take_in};
-use crate::desk::Steering;
+use crate::services::Steering;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;

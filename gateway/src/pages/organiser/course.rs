@@ -1,8 +1,8 @@
 //! The curves of a sale: how much was sold and how many were admitted over time, and when everything will be sold.
 
-use crate::desk::Desk;
+use crate::services::Desk;
 use crate::http::problem::Problem;
-use crate::mirror::{Showtime, Status};
+use crate::cache::{Showtime, Status};
 use crate::pages::values::moment;
 use std::sync::Arc;
 use vestibule_engine::{Calls, QueueState, Timestamp};

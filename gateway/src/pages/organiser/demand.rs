@@ -1,6 +1,6 @@
 //! The figures that help to decide: those of one showtime, and those of several side by side.
 
-use crate::desk::{COMPARED_MAX, Desk, ShowDemand};
+use crate::services::{COMPARED_MAX, Desk, ShowDemand};
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::values::{moment, money, show};

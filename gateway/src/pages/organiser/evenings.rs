@@ -1,7 +1,7 @@
 //! The showtimes of a house, and how each sells.
 
 use super::figures::figures;
-use crate::desk::{Desk, Draft};
+use crate::services::{Desk, Draft};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::values::{moment, show};

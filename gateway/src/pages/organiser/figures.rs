@@ -1,8 +1,8 @@
 //! The figures of a sale, as its console and the list of showtimes show them.
 
-use crate::desk::Desk;
+use crate::services::Desk;
 use crate::http::problem::Problem;
-use crate::mirror::{OnTheBill, Showtime, Status};
+use crate::cache::{OnTheBill, Showtime, Status};
 use crate::pages::values::{moment, money};
 use crate::tokens::Caller;
 use std::sync::Arc;

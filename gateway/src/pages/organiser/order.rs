@@ -5,7 +5,7 @@ use super::order_books::books;
 use super::orders::standing;
 use super::question::{ask, refund_row};
 use super::seen::{Field, marks, take_in};
-use crate::desk::{OrderHere, Part, left_of, write_places};
+use crate::services::{OrderHere, Part, left_of, write_places};
 use crate::http::extract::{Id, Query};
 use crate::http::links::{place_link, short_link};
 use crate::http::problem::Problem;

@@ -2,7 +2,7 @@
 
 use super::edited::{Refused, forms};
 use super::planner::prices::write_amount;
-use crate::desk::{OrderMoney, Repayment};
+use crate::services::{OrderMoney, Repayment};
 use crate::pages::values::{moment, money, order_number};
 use std::collections::BTreeMap;
 use vestibule_engine::{BY_TRANSFER, Money, OrderId, OrderState, Transaction, TransactionKind, TransactionState};

@@ -1,10 +1,10 @@
 //! The orders of a house: searched by what buyers say on the phone, and refunded several at once.
 
 use super::question::{ask, empty_row, refund_row};
-use crate::desk::{Desk, OrderHere, OrderSearch, Part, write_places};
+use crate::services::{Desk, OrderHere, OrderSearch, Part, write_places};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
-use crate::mirror::OnTheBill;
+use crate::cache::OnTheBill;
 use crate::pages::form::Form;
 use crate::pages::scene::bill_of;
 use crate::pages::values::{moment, money, show};
@@ -184,7 +184,7 @@ pub(super) fn standing(order: &OrderView) -> Standing {
     match order.state {
         OrderState::PendingPayment => Standing::ToPay,
         // What was paid too much and goes back is no refund of the order.
-        OrderState::Completed if crate::desk::left_of(order).amount < order.total.amount => Standing::PartBack,
+        OrderState::Completed if crate::services::left_of(order).amount < order.total.amount => Standing::PartBack,
         OrderState::Completed => Standing::Paid,
         OrderState::Canceled => Standing::Canceled,
         OrderState::Expired => Standing::Expired,

@@ -1,6 +1,6 @@
 //! Asks for confirmation before a refund, since money that was sent cannot be fetched back.
 
-use crate::desk::{Desk, OrderHere, RefundPreview, write_places};
+use crate::services::{Desk, OrderHere, RefundPreview, write_places};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::scene::bill_of;

@@ -2,7 +2,7 @@
 
 use super::seat_plan;
 use super::seats::area_places;
-use crate::desk::{Guests, Movements, Sums, last_name, quantity, wheelchair_spaces, write_places, write_seats};
+use crate::services::{Guests, Movements, Sums, last_name, quantity, wheelchair_spaces, write_places, write_seats};
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::values::{moment, money, show};

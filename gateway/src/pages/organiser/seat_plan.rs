@@ -1,7 +1,7 @@
 //! The seats of a venue as a drawing for printers. All seats in one state are one path, which keeps the page of a
 //! stadium short.
 
-use crate::mirror::Layout;
+use crate::cache::Layout;
 use std::fmt::Write;
 use vestibule_engine::SeatRow;
 use vestibule_web::views::{HousePlan, PlanText};

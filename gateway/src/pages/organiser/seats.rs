@@ -1,8 +1,8 @@
 //! Seats that are blocked or reserved for a channel. Organisers choose them on the map, or write them as text.
 
 use super::seen::short;
-use crate::desk::{AreaNow, BlocksChanged, Desk, Done, MadeCode, read_seats, write_seats};
-use crate::ground::fault::out_of_bounds;
+use crate::services::{AreaNow, BlocksChanged, Desk, Done, MadeCode, read_seats, write_seats};
+use crate::common::fault::out_of_bounds;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;

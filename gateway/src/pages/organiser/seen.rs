@@ -2,7 +2,7 @@
 //! else has saved a field since, the page is shown again with their change, and keeps what was typed. Nothing is saved
 //! until the form is sent again.
 
-use crate::ground::idempotency::digest;
+use crate::common::idempotency::digest;
 use crate::pages::form::Form;
 use std::collections::BTreeMap;
 use vestibule_api::hex::hex;

@@ -1,7 +1,7 @@
 //! From a link to a session. Opening the link changes nothing, since programs open links too to show a preview. The
 //! button uses the link up, on all gateways.
 
-use crate::ground::fault::Fault;
+use crate::common::fault::Fault;
 use crate::http::problem::Problem;
 use crate::http::session;
 use crate::pages::form::Form;

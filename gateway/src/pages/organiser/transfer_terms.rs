@@ -2,7 +2,7 @@
 
 use super::edited::{Refused, Wrongs, forms};
 use super::planner::clock::Clock;
-use crate::mirror::Showtime;
+use crate::cache::Showtime;
 use crate::pages::form::Form;
 use std::collections::BTreeMap;
 use vestibule_engine::{Millis, TRANSFER_DAYS_MAX, Timestamp, TransferTerms};

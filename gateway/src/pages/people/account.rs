@@ -6,9 +6,9 @@ use super::sheet::{
     wrong_proof,
 };
 use super::sign_in::sign_out;
-use crate::desk::Desk;
-use crate::desk::people::FactorName;
-use crate::ground::fault::Fault;
+use crate::services::Desk;
+use crate::services::people::FactorName;
+use crate::common::fault::Fault;
 use crate::http::account_cookies;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;

@@ -1,7 +1,7 @@
 //! Who may take part in a sale: a house says it, and buyers show it.
 
 use super::sheet::{Answer, done, filled, marked, no_such_button, providers, towards, wrong_of};
-use crate::desk::people::Shown;
+use crate::services::people::Shown;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::asks::{asks, entry_path_of};

@@ -4,8 +4,8 @@ use super::sheet::{
     ACCOUNT, Answer, SIGN_IN, VERIFY, assertion, filled, marked, password, towards, wrong_of, wrong_proof,
 };
 use super::sign_in::sign_out;
-use crate::desk::Desk;
-use crate::desk::people::Attestation;
+use crate::services::Desk;
+use crate::services::people::Attestation;
 use crate::http::account_cookies;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;

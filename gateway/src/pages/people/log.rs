@@ -1,7 +1,7 @@
 //! The audit log of a house.
 
 use super::sheet::Answer;
-use crate::desk::Desk;
+use crate::services::Desk;
 use crate::http::extract::Query;
 use crate::pages::scene::bill_of;
 use crate::pages::values::{moment, order_number};

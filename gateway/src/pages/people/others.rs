@@ -1,8 +1,8 @@
 //! Other services: signing in at one, telling a program who one is, and coming from the shop of a house.
 
 use super::sheet::{Answer, SIGN_IN, filled};
-use crate::desk::people::Arrival;
-use crate::ground::idempotency::IdempotencyKey;
+use crate::services::people::Arrival;
+use crate::common::idempotency::IdempotencyKey;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::http::{account_cookies, session};

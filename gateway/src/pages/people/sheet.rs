@@ -1,7 +1,7 @@
 //! What the pages about people share: their forms, what is wrong with them, and where they lead.
 
-use crate::desk::Desk;
-use crate::desk::people::{Arrival, Assertion, Entered};
+use crate::services::Desk;
+use crate::services::people::{Arrival, Assertion, Entered};
 use crate::http::account_cookies;
 use crate::http::extract::Query;
 use crate::http::language;

@@ -1,9 +1,9 @@
 //! What the admins of a house look after: members, API keys, and for how long names are kept.
 
 use super::sheet::{Answer, done, filled, language_in, marked, no_such_button, wrong_of};
-use crate::desk::people::{KeyId, NewKey};
-use crate::ground::fault::out_of_bounds;
-use crate::ground::{typed, zones};
+use crate::services::people::{KeyId, NewKey};
+use crate::common::fault::out_of_bounds;
+use crate::common::{typed, zones};
 use crate::http::extract::{Query, day};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;

@@ -4,7 +4,7 @@ use super::account::house_line;
 use super::factors::step_for;
 use super::sheet::{Answer, SIGN_IN, VERIFY, filled, marked, password, towards, wrong_of};
 use super::sign_in::sign_out;
-use crate::desk::people::Invited;
+use crate::services::people::Invited;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::http::session;

@@ -1,7 +1,7 @@
 //! What the page of the seats shows besides its view: special seats, limits, and an offer.
 
 use super::wishes::{self, Asked};
-use crate::desk::{Desk, Reason, Wishes, quantity};
+use crate::services::{Desk, Reason, Wishes, quantity};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::scene::Scene;

@@ -1,7 +1,7 @@
 //! A buyer's wishes on their way from page to page. A form has them in its fields, or encoded in `wishes`. The page
 //! that follows it has them in its address.
 
-use crate::desk::Wishes;
+use crate::services::Wishes;
 use crate::http::extract::Query;
 use crate::pages::form::Form;
 use crate::pages::scene::{Scene, path_of};

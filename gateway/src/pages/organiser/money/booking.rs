@@ -1,6 +1,6 @@
 //! What staff book for one order: a transfer that has arrived, a refund that the house has paid, or its end.
 
-use crate::desk::{Done, Moved};
+use crate::services::{Done, Moved};
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;

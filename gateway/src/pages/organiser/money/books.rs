@@ -1,7 +1,7 @@
 //! The page of a house's money: the ledger, what is owed, and the accounts.
 
-use crate::desk::{Ledger, OF_BANK, Repayment, Span, kind_of, reference_of, way_of};
-use crate::ground::fault::Fault;
+use crate::services::{Ledger, OF_BANK, Repayment, Span, kind_of, reference_of, way_of};
+use crate::common::fault::Fault;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;

@@ -1,7 +1,7 @@
 //! A provider's payout list beside the ledger.
 
 use super::books::{page, refuse};
-use crate::desk::reference_of;
+use crate::services::reference_of;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::order_books::named;

@@ -1,9 +1,9 @@
 //! Loads a bank statement, and books the lines for which staff name an order.
 
 use super::books::{page, refuse};
-use crate::desk::{Booking, Desk, Moved, order_named};
-use crate::ground::fault::no_such_order;
-use crate::ground::zones;
+use crate::services::{Booking, Desk, Moved, order_named};
+use crate::common::fault::no_such_order;
+use crate::common::zones;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::order_books::named;

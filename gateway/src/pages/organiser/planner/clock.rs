@@ -1,6 +1,6 @@
 //! Times in form fields: local time of the venue, without a zone.
 
-use crate::ground::zones;
+use crate::common::zones;
 use jiff::civil::DateTime;
 use jiff::tz::{AmbiguousOffset, TimeZone, TimeZoneDatabase};
 use std::sync::LazyLock;

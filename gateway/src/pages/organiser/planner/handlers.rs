@@ -3,7 +3,7 @@
 use super::scene::Scene;
 use super::step::{Step, path_of};
 use super::{changes, limits, prices, publish, schedule, show, venue};
-use crate::desk::{Desk, Draft, Gap};
+use crate::services::{Desk, Draft, Gap};
 use crate::drand::with_round;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;

@@ -5,7 +5,7 @@ use super::changes;
 use super::others::{OTHERS_MAX, on_other_plans};
 use super::scene::Scene;
 use super::step::Step;
-use crate::desk::{Answers, Named};
+use crate::services::{Answers, Named};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::console::PUBLISHED;

@@ -3,7 +3,7 @@
 use super::scene::Scene;
 use super::step::Step;
 use super::{prices, schedule, venue};
-use crate::desk::Gap;
+use crate::services::Gap;
 use crate::pages::values::{moment, money};
 use vestibule_web::views::{Missing, PricedGroup, ReviewStep};
 

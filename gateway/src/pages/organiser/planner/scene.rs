@@ -1,9 +1,9 @@
 //! What all steps of the planner are made from.
 
 use super::clock::Clock;
-use crate::desk::{Desk, Draft, Outline, good_sale};
+use crate::services::{Desk, Draft, Outline, good_sale};
 use crate::http::problem::Problem;
-use crate::mirror::Layout;
+use crate::cache::Layout;
 use crate::pages::visit::patiently;
 use crate::tokens::Caller;
 use std::sync::Arc;

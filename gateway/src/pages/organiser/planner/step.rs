@@ -1,6 +1,6 @@
 //! The steps of the planner, and their addresses.
 
-use crate::desk::Gap;
+use crate::services::Gap;
 use vestibule_engine::ShowtimeId;
 use vestibule_web::views::PlanStep;
 

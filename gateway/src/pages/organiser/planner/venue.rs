@@ -3,7 +3,7 @@
 use super::clock::{Clock, ZONES};
 use super::scene::Scene;
 use super::{currency, drawing, questions};
-use crate::desk::{Desk, NewVenue, VenueFile, understand};
+use crate::services::{Desk, NewVenue, VenueFile, understand};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::fields::{Wrongs, number, typed};
@@ -169,7 +169,7 @@ fn set_prices(scene: &mut Scene, prices: &[CategoryPrice]) {
             None => outline.prices.remove(category),
         };
     }
-    let write = |price: &Money| format!("{} {}", crate::ground::spreadsheet::decimal(*price), price.currency);
+    let write = |price: &Money| format!("{} {}", crate::common::spreadsheet::decimal(*price), price.currency);
     let changed =
         before.iter().filter_map(|(name, old)| Some((name, old, outline.prices.get(name).filter(|new| *new != old)?)));
     let note =

@@ -5,7 +5,7 @@ pub(crate) mod messages;
 pub(crate) mod webhooks;
 
 use super::edited::Wrongs;
-use crate::desk::checked_wording;
+use crate::services::checked_wording;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::visit::{FrameSettings, Visit};

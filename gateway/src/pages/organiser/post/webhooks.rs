@@ -3,7 +3,7 @@
 //! A form that makes a secret answers with the page itself, and not with a redirect: no address may show a secret twice.
 
 use super::{forms, page};
-use crate::desk::{EndpointChange, Logged};
+use crate::services::{EndpointChange, Logged};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;

@@ -1,0 +1,92 @@
+//! The pictures of events that were shown lately.
+
+use crate::common::fault::Fault;
+use crate::common::flights::Flights;
+use crate::common::idempotency::digest;
+use bytes::Bytes;
+use lru::LruCache;
+use parking_lot::Mutex;
+use std::fmt;
+use std::num::NonZeroUsize;
+use std::sync::Arc;
+use vestibule_cluster::ClusterCalls;
+use vestibule_engine::{EventId, GroupId, OrganisationId, Picture};
+
+/// How many are cached: 40 MiB at most.
+const KNOWN_MAX: NonZeroUsize = NonZeroUsize::new(256).expect("it is not 0");
+
+/// Where a picture lies, and a hash of it. The profile of its event has it as text, and so has its address.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct PictureName {
+    pub(crate) group: GroupId,
+    hash: u64,
+}
+
+impl PictureName {
+    pub(crate) fn of(group: GroupId, picture: &Picture) -> Self {
+        let hash = digest(&[&picture.large]).iter().take(8).fold(0, |hash, &byte| hash << 8 | u64::from(byte));
+        Self { group, hash }
+    }
+
+    pub(crate) fn parse(text: &str) -> Option<Self> {
+        let (group, hash) = text.split_once('-')?;
+        Some(Self { group: GroupId(group.parse().ok()?), hash: u64::from_str_radix(hash, 16).ok()? })
+    }
+
+    /// The path at which one of its sizes is served: `small` or `large`.
+    pub(crate) fn path(self, event: EventId, size: &str) -> String {
+        format!("/pictures/{event}/{self}/{size}.jpg")
+    }
+}
+
+impl fmt::Display for PictureName {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}-{:016x}", self.group.0, self.hash)
+    }
+}
+
+/// A picture, ready to be sent.
+#[derive(Clone)]
+pub(crate) struct Shown {
+    /// It may be newer than the one that was asked for.
+    pub(crate) name: PictureName,
+    pub(crate) small: Bytes,
+    pub(crate) large: Bytes,
+}
+
+type Key = (EventId, PictureName);
+
+pub(crate) struct Pictures {
+    known: Arc<Mutex<LruCache<Key, Shown>>>,
+    reading: Flights<Key, Option<Shown>>,
+}
+
+impl Default for Pictures {
+    fn default() -> Self {
+        Self { known: Arc::new(Mutex::new(LruCache::new(KNOWN_MAX))), reading: Flights::default() }
+    }
+}
+
+impl Pictures {
+    /// The picture that the profile of an event names.
+    pub(crate) async fn get(
+        &self,
+        cluster: &ClusterCalls,
+        house: OrganisationId,
+        key @ (event, name): Key,
+    ) -> Result<Option<Shown>, Fault> {
+        if let Some(shown) = self.known.lock().get(&key) {
+            return Ok(Some(shown.clone()));
+        }
+        let (cluster, known) = (cluster.clone(), Arc::clone(&self.known));
+        let read = || async move {
+            let Some(picture) = cluster.picture(name.group, house, event).await? else { return Ok(None) };
+            let name = PictureName::of(name.group, &picture);
+            let Picture { small, large } = Arc::unwrap_or_clone(picture);
+            let shown = Shown { name, small: small.into(), large: large.into() };
+            known.lock().put(key, shown.clone());
+            Ok(Some(shown))
+        };
+        self.reading.join(key, read).await
+    }
+}

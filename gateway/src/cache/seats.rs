@@ -1,0 +1,360 @@
+//! The seats of one showtime, kept up to date by the feed, and the response bodies that show them.
+
+mod compact;
+
+use super::layout::Layout;
+use crate::common::shared_body::SharedBody;
+use std::collections::{BTreeSet, VecDeque};
+use std::fmt::Write;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::Instant;
+use vestibule_api::media::Media;
+use vestibule_api::since::{Since, history_name};
+use vestibule_engine::{
+    AreaCounts, Event, EventRecord, OrderId, Places, SeatId, SeatState, SeatsView, Sequence, ShowtimeId,
+};
+
+const AVAILABLE: u8 = SeatState::Available as u8;
+const HELD: u8 = SeatState::Held as u8;
+const SOLD: u8 = SeatState::Sold as u8;
+const BLOCKED: u8 = SeatState::Blocked as u8;
+
+/// How many orders are remembered that lost their hold.
+const LOST_ORDERS_MAX: usize = 100_000;
+
+/// Seat states by their byte.
+const STATES: [SeatState; 4] = [SeatState::Available, SeatState::Held, SeatState::Sold, SeatState::Blocked];
+
+/// The state of every seat and area, as of `sequence`.
+#[derive(Debug)]
+pub(crate) struct Seats {
+    showtime: ShowtimeId,
+    layout: Arc<Layout>,
+    /// The history to which `sequence` belongs; 0 while it has no number.
+    history: u64,
+    sequence: Sequence,
+    states: Vec<u8>,
+    counts: [u32; 4],
+    areas: Vec<AreaCounts>,
+    /// The sequence of each area's last change.
+    areas_changed: Vec<Sequence>,
+    /// Seats that changed, in order of sequence, oldest first.
+    changes: VecDeque<(Sequence, SeatId)>,
+    /// `changes` has every change after this sequence.
+    changes_after: Sequence,
+    changes_max: usize,
+    /// Orders with places in areas that lost their hold: a late payment takes free places for them, not held ones.
+    lost_orders: BTreeSet<OrderId>,
+    /// The last rendered bodies that show all seats.
+    full: Option<Written>,
+    compact: Option<Written>,
+    /// The history and sequence of the last message in the live stream.
+    live: (u64, Sequence),
+}
+
+/// A rendered body, and the state that it shows.
+#[derive(Debug, Clone)]
+pub(crate) struct Rendered {
+    pub(crate) history: u64,
+    pub(crate) sequence: Sequence,
+    pub(crate) body: SharedBody,
+}
+
+/// A body that shows all seats, and when it was rendered.
+#[derive(Debug)]
+struct Written {
+    rendered: Rendered,
+    at: Instant,
+}
+
+impl Seats {
+    pub(crate) fn new(
+        showtime: ShowtimeId,
+        layout: Arc<Layout>,
+        history: u64,
+        view: SeatsView,
+        changes_max: usize,
+    ) -> Self {
+        let mut seats = Self {
+            showtime,
+            layout,
+            history,
+            sequence: 0,
+            states: Vec::new(),
+            counts: [0; 4],
+            areas: Vec::new(),
+            areas_changed: Vec::new(),
+            changes: VecDeque::new(),
+            changes_after: view.sequence,
+            changes_max,
+            lost_orders: BTreeSet::new(),
+            full: None,
+            compact: None,
+            live: (history, 0),
+        };
+        seats.set(view);
+        seats
+    }
+
+    /// The last event that was applied.
+    pub(crate) fn sequence(&self) -> Sequence {
+        self.sequence
+    }
+
+    /// The history to which the sequence belongs.
+    pub(crate) fn history(&self) -> u64 {
+        self.history
+    }
+
+    /// Whether something is free, and nothing but some of these seats.
+    pub(crate) fn has_only(&self, seats: &[SeatId]) -> bool {
+        let free = seats.iter().filter(|seat| self.states.get(seat.0 as usize) == Some(&AVAILABLE)).count();
+        free > 0
+            && free == self.counts[usize::from(AVAILABLE)] as usize
+            && self.areas.iter().all(|area| area.available() == 0)
+    }
+
+    /// All seats and areas, as the group itself would report them.
+    pub(crate) fn view(&self) -> SeatsView {
+        SeatsView { sequence: self.sequence, states: self.states.clone(), areas: self.areas.clone() }
+    }
+
+    /// Takes over a snapshot. Changes before it are unknown: a seat may have changed and changed back, and a client
+    /// that saw that through another gateway must be told. So requests for changes since an earlier sequence get all
+    /// seats.
+    pub(crate) fn replace(&mut self, history: u64, view: SeatsView) {
+        // A replica that lags may not know the number of the history yet.
+        let history = if history == 0 { self.history } else { history };
+        if history == self.history && view.sequence < self.sequence {
+            return;
+        }
+        self.history = history;
+        self.changes.clear();
+        self.changes_after = view.sequence;
+        self.set(view);
+    }
+
+    fn set(&mut self, view: SeatsView) {
+        self.sequence = view.sequence;
+        self.states = view.states;
+        self.areas = view.areas;
+        self.areas_changed = vec![view.sequence; self.areas.len()];
+        self.counts = [0; 4];
+        for state in &mut self.states {
+            // A state that this gateway does not know counts as not for sale.
+            *state = (*state).min(BLOCKED);
+            self.counts[usize::from(*state)] += 1;
+        }
+        (self.full, self.compact) = (None, None);
+    }
+
+    /// Applies an event of this showtime. One that was applied before changes nothing.
+    pub(crate) fn apply(&mut self, record: &EventRecord) {
+        if record.sequence <= self.sequence {
+            return;
+        }
+        self.sequence = record.sequence;
+        let held = |area: &mut AreaCounts, places: u32| area.held = area.held.saturating_add(places);
+        let freed = |area: &mut AreaCounts, places: u32| area.held = area.held.saturating_sub(places);
+        let sold = |area: &mut AreaCounts, places: u32| {
+            area.held = area.held.saturating_sub(places);
+            area.sold = area.sold.saturating_add(places);
+        };
+        let returned = |area: &mut AreaCounts, places: u32| area.sold = area.sold.saturating_sub(places);
+        match &record.event {
+            Event::SeatsHeld { places, .. } => self.turn(places, HELD, held),
+            Event::HoldChanged { added, removed, .. } => {
+                self.turn(removed, AVAILABLE, freed);
+                self.turn(added, HELD, held);
+            }
+            Event::HoldReleased { places, .. } | Event::HoldExpired { places, .. } => {
+                self.turn(places, AVAILABLE, freed);
+            }
+            Event::OrderCanceled { order, places, .. } | Event::OrderExpired { order, places, .. }
+                if !places.areas.is_empty() && self.lost_orders.len() < LOST_ORDERS_MAX =>
+            {
+                self.lost_orders.insert(*order);
+            }
+            Event::SeatsPurchased { order, places } => {
+                if self.lost_orders.remove(order) {
+                    self.turn(places, SOLD, held);
+                }
+                self.turn(places, SOLD, sold);
+            }
+            Event::SeatsReleased { places, .. } => self.turn(places, AVAILABLE, returned),
+            Event::AreaSized { area, size } => {
+                let places = Places { areas: vec![(*area, size.on_sale())], ..Places::default() };
+                self.turn(&places, AVAILABLE, |area, on_sale| area.capacity = on_sale);
+            }
+            Event::SeatsBlocked { seats, .. } => {
+                for &seat in seats {
+                    self.turn_seat(seat, BLOCKED);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn turn(&mut self, places: &Places, state: u8, area: impl Fn(&mut AreaCounts, u32)) {
+        for &seat in &places.seats {
+            self.turn_seat(seat, state);
+        }
+        for &(id, quantity) in &places.areas {
+            if let Some(counts) = self.areas.get_mut(usize::from(id.0)) {
+                area(counts, quantity);
+                self.areas_changed[usize::from(id.0)] = self.sequence;
+            }
+        }
+    }
+
+    fn turn_seat(&mut self, seat: SeatId, state: u8) {
+        let Some(old) = self.states.get_mut(seat.0 as usize) else {
+            return;
+        };
+        if *old == state {
+            return;
+        }
+        self.counts[usize::from(*old)] -= 1;
+        self.counts[usize::from(state)] += 1;
+        *old = state;
+        self.remember(self.sequence, seat);
+    }
+
+    fn remember(&mut self, sequence: Sequence, seat: SeatId) {
+        if self.changes.len() >= self.changes_max
+            && let Some((forgotten, _)) = self.changes.pop_front()
+        {
+            self.changes_after = self.changes_after.max(forgotten);
+        }
+        self.changes.push_back((sequence, seat));
+    }
+
+    /// The body that shows all seats, as of `sequence_min` or later if this has got that far. Rendered again only if
+    /// something has changed and `age_max` has passed.
+    pub(crate) fn everything(&mut self, media: Media, sequence_min: Sequence, age_max: Duration) -> Rendered {
+        let is_compact = media == Media::CompactSeats;
+        let written = if is_compact { &self.compact } else { &self.full };
+        // A client that joins the live stream gets the changes since the stream's last message, so this must not be
+        // older.
+        let live = if self.live.0 == self.history { self.live.1 } else { self.sequence };
+        let sequence_min = sequence_min.max(live).min(self.sequence);
+        if let Some(written) = written
+            && written.rendered.sequence >= sequence_min
+            && (written.rendered.sequence == self.sequence || written.at.elapsed() < age_max)
+        {
+            return written.rendered.clone();
+        }
+        let text = if is_compact {
+            self.write_all_compact()
+        } else {
+            let seats = (0..self.states.len()).map(|seat| seat as u32);
+            self.write(None, seats, self.layout.described(Media::FullJson).plain().len() / 2)
+        };
+        let rendered = self.rendered(self.sequence, text);
+        let written = Some(Written { rendered: rendered.clone(), at: Instant::now() });
+        if is_compact {
+            self.compact = written
+        } else {
+            self.full = written
+        }
+        rendered
+    }
+
+    fn rendered(&self, sequence: Sequence, text: String) -> Rendered {
+        Rendered { history: self.history, sequence, body: SharedBody::new(text) }
+    }
+
+    /// The body that shows what changed after `since`; `None` if that is not known. The group may have events up to
+    /// `last`, so clients may know sequences up to there from another gateway.
+    pub(crate) fn changes(&self, media: Media, since: Since, last: Sequence) -> Option<Rendered> {
+        let is_known = since.is_of(self.history) && since.sequence <= last.max(self.sequence);
+        if !is_known || since.sequence < self.changes_after {
+            return None;
+        }
+        let changed = self.changed_after(since.sequence);
+        let text = if media == Media::CompactSeats {
+            self.write_changes_compact(since.sequence, &changed)
+        } else {
+            let len = changed.len() * 32 + 512;
+            self.write(Some(since.sequence), changed.into_iter(), len)
+        };
+        Some(self.rendered(self.sequence.max(since.sequence), text))
+    }
+
+    /// Seats that changed after `since`, which must not be before `changes_after`.
+    fn changed_after(&self, since: Sequence) -> BTreeSet<u32> {
+        let first = self.changes.partition_point(|&(sequence, _)| sequence <= since);
+        self.changes.range(first..).map(|&(_, seat)| seat.0).collect()
+    }
+
+    /// From here on, changes go to the live stream.
+    pub(crate) fn begin_live(&mut self) {
+        self.live = (self.history, self.sequence);
+    }
+
+    /// The next message of the live stream: what changed since the last one, or all seats if that is not known. `None`
+    /// if nothing changed, unless `is_due`.
+    pub(crate) fn next_live(&mut self, is_due: bool) -> Option<Rendered> {
+        let (history, since) = self.live;
+        if history != self.history || since < self.changes_after {
+            self.begin_live();
+            return Some(self.everything(Media::CompactSeats, self.sequence, Duration::ZERO));
+        }
+        let changed = self.changed_after(since);
+        if !is_due && changed.is_empty() && !self.areas_changed.iter().any(|&changed| changed > since) {
+            return None;
+        }
+        let message = self.rendered(self.sequence, self.write_changes_compact(since, &changed));
+        self.begin_live();
+        Some(message)
+    }
+
+    fn write(&self, since: Option<Sequence>, seats: impl Iterator<Item = u32>, len: usize) -> String {
+        let mut text = String::with_capacity(len);
+        // A client that knows a later sequence from another gateway must not get an earlier one.
+        let sequence = self.sequence.max(since.unwrap_or(0));
+        let since = since.map_or_else(|| "null".to_owned(), |since| since.to_string());
+        // Writing to a string cannot fail.
+        let _ = write!(
+            text,
+            r#"{{"showtimeId":"{}","history":"{}","sequence":{sequence},"since":{since},"counts":{{"available":{},"held":{},"sold":{},"blocked":{}}},"states":{{"#,
+            self.showtime,
+            history_name(self.history),
+            self.counts[0],
+            self.counts[1],
+            self.counts[2],
+            self.counts[3],
+        );
+        let mut comma = "";
+        for seat in seats {
+            let state = self.states.get(seat as usize).and_then(|&state| STATES.get(usize::from(state)));
+            let key = self.layout.seat_key(seat as usize);
+            let (Some(state), false) = (state, key.is_empty()) else {
+                continue;
+            };
+            text.push_str(comma);
+            text.push_str(key);
+            text.push('"');
+            text.push_str(state.as_str());
+            text.push('"');
+            comma = ",";
+        }
+        text.push_str(r#"},"areas":{"#);
+        comma = "";
+        for (area, counts) in self.layout.map.areas.iter().zip(&self.areas) {
+            let name = serde_json::Value::from(area.name.as_str());
+            let _ = write!(
+                text,
+                r#"{comma}{name}:{{"capacity":{},"available":{},"held":{},"sold":{}}}"#,
+                counts.capacity,
+                counts.available(),
+                counts.held,
+                counts.sold
+            );
+            comma = ",";
+        }
+        text.push_str("}}");
+        text
+    }
+}

@@ -1,0 +1,400 @@
+//! One showtime in the cache: what never changes, its seats from the feed, its public status.
+
+mod amended;
+
+pub(super) use amended::as_scheduled;
+
+use self::amended::Amended;
+use super::events::GroupEvents;
+use super::layout::Layout;
+use super::own_writes::{AWAIT_MAX, Fact, OwnWrites};
+use super::rooms::Rooms;
+use super::seats::{Rendered, Seats};
+use crate::common::config::GatewayConfig;
+use crate::common::fault::{Fault, no_such_showtime};
+use crate::common::flights::Flights;
+use crate::common::shared_body::SharedBody;
+use parking_lot::Mutex;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::sync::{Notify, watch};
+use tokio::time::Instant;
+use vestibule_api::bodies::line::StatusBody;
+use vestibule_api::bodies::seating::Seating;
+use vestibule_api::media::Media;
+use vestibule_api::since::Since;
+use vestibule_cluster::{ClusterCalls, Consistency, Position};
+use vestibule_engine::{
+    Currency, EventId, EventRecord, GroupId, Money, OrganisationId, SeatsView, Sequence, ShardAnswer, ShardQuery,
+    ShowtimeId, ShowtimeRecord, ShowtimeView, Timestamp, VenueId,
+};
+
+/// While a new status is fetched, an old one is served up to this many times its normal age.
+const STALE_FACTOR: u32 = 4;
+/// A status counts as late only if it is this much older still.
+const LATE_MIN: Duration = Duration::from_secs(1);
+/// The most events that are buffered while a snapshot is loaded. If there are more, a new snapshot is needed.
+const BUFFER_MAX: usize = 100_000;
+
+/// What never changes about a showtime.
+#[derive(Debug)]
+pub(crate) struct ShowtimeInfo {
+    pub(crate) showtime: ShowtimeId,
+    pub(crate) organisation: OrganisationId,
+    pub(crate) event: EventId,
+    pub(crate) venue: VenueId,
+    pub(crate) seat_map_version: u32,
+    pub(crate) currency: Currency,
+}
+
+impl From<&ShowtimeRecord> for ShowtimeInfo {
+    fn from(record: &ShowtimeRecord) -> Self {
+        Self {
+            showtime: record.showtime,
+            organisation: record.organisation,
+            event: record.event,
+            venue: record.venue,
+            seat_map_version: record.seat_map_version,
+            currency: record.prices.first().map_or(Currency(*b"XXX"), |price| price.currency),
+        }
+    }
+}
+
+/// One showtime in the cache.
+pub(crate) struct Showtime {
+    pub(crate) info: ShowtimeInfo,
+    pub(crate) layout: Arc<Layout>,
+    /// The clients of the live streams.
+    pub(crate) rooms: Rooms,
+    amended: Amended,
+    pub(super) cluster: ClusterCalls,
+    config: Arc<GatewayConfig>,
+    events: Arc<GroupEvents>,
+    seats: Mutex<Followed>,
+    /// Whether `seats` are loaded.
+    ready: watch::Sender<bool>,
+    /// Notified after each event that was applied.
+    applied: Notify,
+    status: Mutex<Option<Status>>,
+    /// By the log index that the new status must reflect.
+    fetching: Flights<u64, Status>,
+    /// The next status must reflect this log index.
+    index_min: Mutex<u64>,
+}
+
+#[derive(Default)]
+struct Followed {
+    seats: Option<Seats>,
+    loading: Option<Loading>,
+    followed: bool,
+    own_writes: OwnWrites,
+}
+
+/// A snapshot is being loaded: events from `from` on are buffered for it.
+struct Loading {
+    from: Sequence,
+    buffer: Vec<EventRecord>,
+}
+
+/// The public status, as of when it was fetched.
+#[derive(Clone)]
+pub(crate) struct Status {
+    pub(crate) view: Arc<ShowtimeView>,
+    /// The history to which the view's sequence belongs; 0 while it has no number.
+    pub(crate) history: u64,
+    pub(crate) body: SharedBody,
+    /// The log index that it reflects.
+    index: u64,
+    fetched_at: Instant,
+    /// Older than this it is shown only because there is no newer one.
+    age_max: Duration,
+}
+
+impl Status {
+    /// How old it is, if the group does not answer and there is no newer one.
+    pub(crate) fn overage(&self) -> Option<Duration> {
+        Some(self.fetched_at.elapsed()).filter(|age| *age > self.age_max)
+    }
+}
+
+impl Showtime {
+    pub(crate) fn new(
+        record: &ShowtimeRecord,
+        layout: Arc<Layout>,
+        cluster: ClusterCalls,
+        config: Arc<GatewayConfig>,
+        events: Arc<GroupEvents>,
+    ) -> Arc<Self> {
+        Arc::new(Self {
+            info: record.into(),
+            amended: Amended::new(record, &layout.name, &layout.city),
+            layout,
+            rooms: Rooms::new(),
+            cluster,
+            config,
+            events,
+            seats: Mutex::default(),
+            ready: watch::Sender::new(false),
+            applied: Notify::new(),
+            status: Mutex::new(None),
+            fetching: Flights::default(),
+            index_min: Mutex::new(0),
+        })
+    }
+
+    pub(crate) fn id(&self) -> ShowtimeId {
+        self.info.showtime
+    }
+
+    pub(crate) fn group(&self) -> GroupId {
+        self.info.showtime.group()
+    }
+
+    /// What gives its seats and areas their names, with these prices.
+    pub(crate) fn seating<'a>(&'a self, prices: &'a [Money]) -> Seating<'a> {
+        Seating { map: &self.layout.map, index: &self.layout.index, prices }
+    }
+
+    /// The public status, at most a little older than configured. However many clients ask, only one query is under
+    /// way. While the group does not answer, this is the last status, which says its [age](Status::overage).
+    pub(crate) async fn status(self: &Arc<Self>) -> Result<Status, Fault> {
+        let (age_max, index_min) = (self.config.status_age_max, *self.index_min.lock());
+        let known = self.status.lock().clone();
+        let fetch = || {
+            let showtime = Arc::clone(self);
+            async move { showtime.fetch(index_min).await }
+        };
+        if let Some(status) = &known {
+            let age = status.fetched_at.elapsed();
+            let is_current = status.index >= index_min;
+            if is_current && age < age_max || self.cluster.is_silent(self.group()) {
+                return Ok(status.clone());
+            }
+            if is_current && age < age_max * STALE_FACTOR {
+                drop(self.fetching.begin(index_min, fetch));
+                return Ok(status.clone());
+            }
+        }
+        match (self.fetching.join(index_min, fetch).await, known) {
+            (Err(fault), Some(status)) if fault.is_accident() => Ok(status),
+            (fetched, _) => fetched,
+        }
+    }
+
+    /// The body of the public status, if that is not due to be read again.
+    pub(crate) fn status_at_hand(&self) -> Option<SharedBody> {
+        let index_min = *self.index_min.lock();
+        let status = self.status.lock();
+        let is_fresh = |it: &&Status| it.index >= index_min && it.fetched_at.elapsed() < self.config.status_age_max;
+        status.as_ref().filter(is_fresh).map(|status| status.body.clone())
+    }
+
+    /// The status as of now.
+    pub(crate) async fn status_now(&self) -> Result<Status, Fault> {
+        let query = ShardQuery::Showtime(self.id());
+        let asked = self.cluster.ask_shard(self.group(), &query, Consistency::Linearizable);
+        match futures::join!(asked, self.events.history()) {
+            (Ok((ShardAnswer::Showtime(Some(view)), position)), history) => self.keep(view, history, position).await,
+            (Ok(_), _) => Err(no_such_showtime()),
+            (Err(error), _) => Err(error.into()),
+        }
+    }
+
+    async fn fetch(&self, index: u64) -> Result<Status, Fault> {
+        let query = ShardQuery::Showtime(self.id());
+        let pick = |answer| if let ShardAnswer::Showtime(view) = answer { view } else { None };
+        let found = self.cluster.find_in_shard(self.group(), &query, index, pick);
+        let (found, history) = futures::join!(found, self.events.history());
+        let (view, position) = found?.ok_or_else(no_such_showtime)?;
+        self.keep(view, history, position).await
+    }
+
+    async fn keep(&self, view: Box<ShowtimeView>, history: u64, position: Position) -> Result<Status, Fault> {
+        self.follow_status(&view, position.index).await?;
+        let body = serde_json::to_vec(&StatusBody::new(&view, history)).map_err(Fault::internal)?;
+        let (view, body) = (Arc::from(view), SharedBody::new(body));
+        let (index, fetched_at) = (position.index, Instant::now());
+        let age_max = self.config.status_age_max * STALE_FACTOR + LATE_MIN;
+        let status = Status { view, history, body, index, fetched_at, age_max };
+        let mut index_min = self.index_min.lock();
+        if position.index >= *index_min {
+            *index_min = position.index;
+            *self.status.lock() = Some(status.clone());
+        }
+        Ok(status)
+    }
+
+    /// A command through this gateway changed the showtime: the next status must reflect it.
+    pub(crate) fn changed(&self, index: u64) {
+        let mut index_min = self.index_min.lock();
+        *index_min = index.max(*index_min);
+    }
+
+    /// When the line opens, if a recent status is cached and says it.
+    pub(crate) fn opens_at(&self) -> Option<Timestamp> {
+        let index_min = *self.index_min.lock();
+        let status = self.status.lock();
+        status.as_ref().filter(|status| status.index >= index_min).and_then(|status| status.view.sale.opens_at)
+    }
+
+    /// Waits until the seats are loaded, but no longer than `patience`, and not for a group that does not answer.
+    pub(crate) async fn seats_ready(&self, patience: Duration) -> Result<(), Fault> {
+        let mut ready = self.ready.subscribe();
+        let is_ready = tokio::select! {
+            biased;
+            ready = ready.wait_for(|ready| *ready) => ready.is_ok(),
+            () = self.cluster.falls_silent(self.group()) => false,
+            () = tokio::time::sleep(patience) => false,
+        };
+        let fault = || Fault::Unavailable("the seats of this showtime are not loaded yet".to_owned());
+        if is_ready { Ok(()) } else { Err(fault()) }
+    }
+
+    /// This gateway has confirmed a change to a client: whoever asks it for the seats from now on must see it.
+    pub(crate) fn answered(&self, fact: Fact) {
+        let mut followed = self.seats.lock();
+        if followed.seats.is_some() {
+            followed.own_writes.answered(fact);
+        }
+    }
+
+    /// Waits until the feed has delivered what this gateway has confirmed so far, and what the client has seen
+    /// elsewhere, but no longer than [`AWAIT_MAX`].
+    pub(crate) async fn caught_up(&self, since: Option<Since>) {
+        let (turn, history) = {
+            let followed = self.seats.lock();
+            (followed.own_writes.turn(), followed.seats.as_ref().map_or(0, Seats::history))
+        };
+        let caught_up = async {
+            if let Some(since) = since.filter(|since| since.is_of(history)) {
+                self.events.reaches(since.sequence).await;
+            }
+            loop {
+                let applied = self.applied.notified();
+                if self.seats.lock().own_writes.is_delivered(turn) {
+                    return;
+                }
+                applied.await;
+            }
+        };
+        // If the feed lags longer than that, old seats are better than none.
+        if tokio::time::timeout(AWAIT_MAX, caught_up).await.is_err()
+            && let Some(since) = since.filter(|since| since.is_of(history))
+        {
+            self.events.look_for(since.sequence).await;
+        }
+    }
+
+    /// A body with all seats, or with those that changed after `since`. `None` before the seats are loaded.
+    pub(crate) fn rendered(&self, media: Media, since: Option<Since>) -> Option<Rendered> {
+        let mut followed = self.seats.lock();
+        let answered = followed.own_writes.sequence();
+        let last = self.events.last_possible();
+        let seats = followed.seats.as_mut()?;
+        let changed = since.and_then(|since| seats.changes(media, since, last));
+        Some(changed.unwrap_or_else(|| {
+            // A client that has seen later seats through another gateway must not get an older body.
+            let seen = since.filter(|since| since.is_of(seats.history())).map_or(0, |since| since.sequence);
+            seats.everything(media, answered.max(seen), self.config.seats_age_max)
+        }))
+    }
+
+    /// From here on, changes go to the live stream.
+    pub(crate) fn begin_live(&self) {
+        if let Some(seats) = &mut self.seats.lock().seats {
+            seats.begin_live();
+        }
+    }
+
+    /// The next message of the live stream: see [`Seats::next_live`]. Waits for a change until `due`.
+    pub(crate) async fn next_live(&self, due: Instant) -> Option<Rendered> {
+        loop {
+            let applied = self.applied.notified();
+            let message = self.seats.lock().seats.as_mut().and_then(|seats| seats.next_live(false));
+            if message.is_some() {
+                return message;
+            }
+            if tokio::time::timeout_at(due, applied).await.is_err() {
+                return self.seats.lock().seats.as_mut().and_then(|seats| seats.next_live(true));
+            }
+        }
+    }
+
+    /// The state of every seat and area; `None` before they are loaded.
+    pub(crate) fn seats_view(&self) -> Option<SeatsView> {
+        self.seats.lock().seats.as_ref().map(Seats::view)
+    }
+
+    /// Whether all that is free are wheelchair spaces and companion seats, as far as the seats are followed.
+    pub(crate) fn has_only_accessible(&self) -> bool {
+        self.seats.lock().seats.as_ref().is_some_and(|seats| seats.has_only(&self.layout.accessible))
+    }
+
+    /// Whether this call is the first to ask for the seats to be followed.
+    pub(super) fn start_following(&self) -> bool {
+        !std::mem::replace(&mut self.seats.lock().followed, true)
+    }
+
+    /// The group does not know the showtime: the next request for its seats starts again.
+    pub(super) fn stop_following(&self) {
+        self.seats.lock().followed = false;
+    }
+
+    /// A snapshot is being loaded: `apply` buffers the events from `from` on.
+    pub(super) fn start_loading(&self, from: Sequence) {
+        self.seats.lock().loading = Some(Loading { from, buffer: Vec::new() });
+    }
+
+    /// Takes over a snapshot. `false` if it ends before the buffered events begin: then another is needed.
+    pub(super) fn finish_loading(&self, history: u64, view: SeatsView) -> bool {
+        let mut followed = self.seats.lock();
+        let Followed { seats, loading, own_writes, .. } = &mut *followed;
+        let buffer = match loading.take() {
+            Some(Loading { from, buffer }) if view.sequence + 1 < from => {
+                *loading = Some(Loading { from, buffer });
+                return false;
+            }
+            Some(Loading { buffer, .. }) => buffer,
+            None => Vec::new(),
+        };
+        match seats {
+            Some(seats) => seats.replace(history, view),
+            None => {
+                let layout = Arc::clone(&self.layout);
+                *seats = Some(Seats::new(self.id(), layout, history, view, self.config.changes_max));
+            }
+        }
+        if let Some(seats) = seats {
+            buffer.iter().for_each(|record| seats.apply(record));
+        }
+        own_writes.clear(seats.as_ref().map_or(0, Seats::sequence));
+        drop(followed);
+        self.ready.send_replace(true);
+        self.applied.notify_waiters();
+        true
+    }
+
+    /// Applies an event of this showtime, or buffers it while a snapshot is loaded.
+    pub(super) fn apply(&self, record: &EventRecord) {
+        let mut followed = self.seats.lock();
+        if let Some(loading) = &mut followed.loading {
+            if loading.buffer.len() >= BUFFER_MAX {
+                loading.buffer.clear();
+                loading.from = record.sequence;
+            }
+            loading.buffer.push(record.clone());
+        } else {
+            if let Some(seats) = &mut followed.seats {
+                seats.apply(record);
+            }
+            followed.own_writes.delivered(record);
+            drop(followed);
+            self.applied.notify_waiters();
+        }
+    }
+
+    /// The history and the sequence of the seats; `None` before they are loaded.
+    pub(super) fn position(&self) -> Option<(u64, Sequence)> {
+        self.seats.lock().seats.as_ref().map(|seats| (seats.history(), seats.sequence()))
+    }
+}

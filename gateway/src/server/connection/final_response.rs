@@ -1,0 +1,234 @@
+//! The final response on a connection must reach a client that may still be sending.
+//!
+//! - hyper itself refuses what it cannot read as the head of a request, with a status and no body. [`FinalResponse`]
+//!   replaces that by a problem, like every other refusal.
+//! - If a socket is closed, or an HTTP/2 stream reset, while there is unread input, the client may never see the
+//!   response. So after a response that did not wait for the whole request, the rest of the request is read and
+//!   discarded, within limits: the rest of a head by [`FinalResponse`], of a body by [`DrainedBody`].
+
+use crate::server::edge::Edge;
+use crate::server::head::head_too_large;
+use crate::server::protect::protect;
+use crate::http::problem::Problem;
+use bytes::Bytes;
+use http::{HeaderMap, StatusCode};
+use http_body_util::BodyExt;
+use hyper::body::{Body, Frame, Incoming, SizeHint};
+use std::io::{self, Write};
+use std::pin::Pin;
+use std::sync::Arc;
+use std::task::{Context, Poll, ready};
+use std::time::Duration;
+use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
+use tokio::time::{Sleep, sleep, timeout};
+
+/// The most bytes that are read and discarded.
+const REST_LEN_MAX: usize = 64 << 20;
+
+/// A connection that does what the module describes.
+pub(crate) struct FinalResponse<Io> {
+    io: Io,
+    edge: Arc<Edge>,
+    /// The problem that replaces a bare refusal, and how much of it is written. After it the connection ends.
+    problem: (Vec<u8>, usize),
+    /// Set once our side has ended: until when the rest of the request is discarded.
+    ended: Option<Pin<Box<Sleep>>>,
+    discarded: usize,
+}
+
+impl<Io: AsyncRead + AsyncWrite + Unpin> FinalResponse<Io> {
+    pub(super) fn new(io: Io, edge: Arc<Edge>) -> Self {
+        Self { io, edge, problem: (Vec::new(), 0), ended: None, discarded: 0 }
+    }
+
+    /// If hyper writes a bare refusal, takes it and prepares a problem in its place.
+    fn replaces(&mut self, bytes: &[u8]) -> bool {
+        let Some(status) = bare_refusal(bytes) else { return false };
+        self.problem = (full_response(&self.edge, status), 0);
+        true
+    }
+
+    fn poll_problem(&mut self, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
+        let (text, written) = &mut self.problem;
+        while *written < text.len() {
+            let len = ready!(Pin::new(&mut self.io).poll_write(cx, &text[*written..]))?;
+            if len == 0 {
+                return Poll::Ready(Err(io::ErrorKind::WriteZero.into()));
+            }
+            *written += len;
+        }
+        Poll::Ready(Ok(()))
+    }
+}
+
+/// The status, if hyper itself wrote this response: all of ours have a request id.
+fn bare_refusal(bytes: &[u8]) -> Option<StatusCode> {
+    let code = bytes.strip_prefix(b"HTTP/1.1 ").filter(|rest| rest.starts_with(b"4"))?.get(..3)?;
+    let text = std::str::from_utf8(bytes).ok()?;
+    let is_bare = text.ends_with("\r\n\r\n") && text.contains("content-length: 0") && !text.contains("x-request-id");
+    is_bare.then(|| StatusCode::from_bytes(code).ok()).flatten()
+}
+
+/// The problem that replaces a bare refusal.
+fn problem(status: StatusCode) -> Problem {
+    match status {
+        StatusCode::REQUEST_HEADER_FIELDS_TOO_LARGE => head_too_large(),
+        _ => Problem::malformed("this is not an HTTP request").with_status(status),
+    }
+}
+
+/// The whole response, as it is sent.
+fn full_response(edge: &Edge, status: StatusCode) -> Vec<u8> {
+    let id = edge.ids.fresh();
+    let id = id.to_str().unwrap_or_default();
+    let body = problem(status).body(id);
+    let mut headers = HeaderMap::new();
+    protect(&edge.desk, true, &mut headers);
+    let line = |(name, value): (_, &http::HeaderValue)| format!("{name}: {}\r\n", value.to_str().unwrap_or_default());
+    let protection: String = headers.iter().map(line).collect();
+    let mut answer = Vec::with_capacity(body.len() + 256);
+    // Writing to memory cannot fail.
+    let _ = write!(
+        answer,
+        "HTTP/1.1 {status}\r\ncontent-type: application/problem+json\r\ncache-control: no-store\r\nx-request-id: {id}\r\n\
+         {protection}content-length: {}\r\nconnection: close\r\n\r\n{body}",
+        body.len()
+    );
+    answer
+}
+
+impl<Io: AsyncRead + Unpin> AsyncRead for FinalResponse<Io> {
+    fn poll_read(mut self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
+        Pin::new(&mut self.io).poll_read(cx, buf)
+    }
+}
+
+impl<Io: AsyncRead + AsyncWrite + Unpin> AsyncWrite for FinalResponse<Io> {
+    fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
+        ready!(self.poll_problem(cx))?;
+        if self.replaces(bytes) {
+            return Poll::Ready(Ok(bytes.len()));
+        }
+        Pin::new(&mut self.io).poll_write(cx, bytes)
+    }
+
+    fn poll_write_vectored(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+        parts: &[io::IoSlice<'_>],
+    ) -> Poll<io::Result<usize>> {
+        ready!(self.poll_problem(cx))?;
+        let mut filled = parts.iter().filter(|part| !part.is_empty());
+        if let (Some(only), None) = (filled.next(), filled.next())
+            && self.replaces(only)
+        {
+            return Poll::Ready(Ok(only.len()));
+        }
+        Pin::new(&mut self.io).poll_write_vectored(cx, parts)
+    }
+
+    fn is_write_vectored(&self) -> bool {
+        self.io.is_write_vectored()
+    }
+
+    fn poll_flush(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
+        ready!(self.poll_problem(cx))?;
+        Pin::new(&mut self.io).poll_flush(cx)
+    }
+
+    fn poll_shutdown(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
+        let this = &mut *self;
+        if this.ended.is_none() {
+            ready!(this.poll_problem(cx))?;
+            ready!(Pin::new(&mut this.io).poll_shutdown(cx))?;
+            if this.problem.0.is_empty() {
+                return Poll::Ready(Ok(()));
+            }
+        }
+        let patience = this.edge.desk.config.body_timeout;
+        let end = this.ended.get_or_insert_with(|| Box::pin(sleep(patience)));
+        let mut rest = [0; 16 << 10];
+        while this.discarded < REST_LEN_MAX {
+            let mut rest = ReadBuf::new(&mut rest);
+            match Pin::new(&mut this.io).poll_read(cx, &mut rest) {
+                Poll::Ready(Ok(())) if !rest.filled().is_empty() => this.discarded += rest.filled().len(),
+                // The client has closed its side, or is gone.
+                Poll::Ready(_) => break,
+                Poll::Pending => return end.as_mut().poll(cx).map(Ok),
+            }
+        }
+        Poll::Ready(Ok(()))
+    }
+}
+
+/// The body of a request. If it is dropped before its end, the rest is read and discarded in the background.
+pub(crate) struct DrainedBody {
+    /// `None` once it is dropped.
+    body: Option<Incoming>,
+    is_read: bool,
+    patience: Duration,
+}
+
+impl DrainedBody {
+    pub(crate) fn new(body: Incoming, patience: Duration) -> Self {
+        Self { body: Some(body), is_read: false, patience }
+    }
+}
+
+impl Body for DrainedBody {
+    type Data = Bytes;
+    type Error = hyper::Error;
+
+    fn poll_frame(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Option<Result<Frame<Bytes>, hyper::Error>>> {
+        let Some(body) = &mut self.body else { return Poll::Ready(None) };
+        let frame = ready!(Pin::new(body).poll_frame(cx));
+        self.is_read |= !matches!(frame, Some(Ok(_)));
+        Poll::Ready(frame)
+    }
+
+    fn is_end_stream(&self) -> bool {
+        self.body.as_ref().is_none_or(Body::is_end_stream)
+    }
+
+    fn size_hint(&self) -> SizeHint {
+        self.body.as_ref().map(Body::size_hint).unwrap_or_default()
+    }
+}
+
+impl Drop for DrainedBody {
+    fn drop(&mut self) {
+        let rest = self.body.take().filter(|body| !self.is_read && !body.is_end_stream());
+        if let (Some(rest), Ok(runtime)) = (rest, tokio::runtime::Handle::try_current()) {
+            runtime.spawn(timeout(self.patience, discard(rest)));
+        }
+    }
+}
+
+async fn discard(mut body: Incoming) {
+    let mut len = 0;
+    while let Some(Ok(frame)) = body.frame().await
+        && len < REST_LEN_MAX
+    {
+        len += frame.data_ref().map_or(0, Bytes::len);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_what_hyper_says_by_itself_is_a_bare_refusal() {
+        let bare = "HTTP/1.1 431 Request Header Fields Too Large\r\nconnection: close\r\ncontent-length: 0\r\n\r\n";
+        assert_eq!(bare_refusal(bare.as_bytes()), Some(StatusCode::REQUEST_HEADER_FIELDS_TOO_LARGE));
+        for other in [
+            "HTTP/1.1 404 Not Found\r\nx-request-id: 7\r\ncontent-length: 0\r\n\r\n",
+            "HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n",
+            "HTTP/1.1 413 Payload Too Large\r\ncontent-length: 2\r\n\r\n{}",
+            "HTTP/1.1 4",
+            "",
+        ] {
+            assert_eq!(bare_refusal(other.as_bytes()), None, "{other}");
+        }
+    }
+}

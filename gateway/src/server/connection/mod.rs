@@ -1,0 +1,151 @@
+//! Serves connections: limits heads, counts and waiting times, drops clients that stop reading, and shuts down
+//! gracefully.
+
+mod final_response;
+mod first_bytes;
+mod listener;
+mod write_timeout;
+
+use super::gateway::Gateway;
+use super::head::{HEAD_LEN_MAX, HEADERS_MAX, HTTP2_HEAD_LEN_MAX};
+use crate::services::watch_clock;
+use crate::http::connection::Connection;
+use axum::extract::ConnectInfo;
+use axum::serve::Listener;
+use final_response::{DrainedBody, FinalResponse};
+use first_bytes::FirstBytes;
+use futures::future::{BoxFuture, Either, ready};
+use http::Request;
+use hyper::body::Incoming;
+use hyper::service::service_fn;
+use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
+use hyper_util::server::conn::auto::Builder;
+use hyper_util::server::graceful::GracefulShutdown;
+use listener::AnyListener;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+use tokio::sync::Semaphore;
+use tokio::sync::oneshot;
+use tokio::task::JoinSet;
+use tower::Service;
+use write_timeout::with_write_timeout;
+
+/// Requests at once on one HTTP/2 connection.
+const STREAMS_MAX: u32 = 256;
+/// Silent HTTP/2 connections get a ping after this time.
+const KEEP_ALIVE: Duration = Duration::from_secs(20);
+
+/// Serves `gateway` on `listener` until `shutdown` completes. Then it accepts nothing more, tells clients of open
+/// streams to reconnect elsewhere, lets requests under way finish for
+/// [`drain_timeout`](crate::GatewayConfig::drain_timeout), cuts the rest, and returns.
+pub async fn serve<L: Listener>(listener: L, gateway: Gateway, shutdown: impl Future<Output = ()>) {
+    let (stop, stopped) = oneshot::channel::<()>();
+    let ends = async move {
+        shutdown.await;
+        drop(stop);
+    };
+    futures::join!(ends, boxed(Box::new(listener), gateway, stopped));
+}
+
+/// An `async fn` is compiled in the crate that awaits it. Behind this box that is this crate, once.
+fn boxed(listener: Box<dyn AnyListener>, gateway: Gateway, shutdown: oneshot::Receiver<()>) -> BoxFuture<'static, ()> {
+    Box::pin(serve_until(listener, gateway, shutdown))
+}
+
+async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut shutdown: oneshot::Receiver<()>) {
+    let config = Arc::clone(&gateway.desk.config);
+    let router = gateway.router();
+    gateway.load_keys();
+    gateway.bring_rounds();
+    // It may stop at any point: another gateway goes on from there.
+    let mut beside = JoinSet::new();
+    let till = gateway.clone();
+    beside.spawn(async move { till.reconcile_payments().await });
+    let ear = gateway.clone();
+    beside.spawn(async move { ear.report_presence().await });
+    let desk = Arc::clone(&gateway.desk);
+    beside.spawn(async move { desk.keep_forgetting().await });
+    beside.spawn(watch_clock(Arc::downgrade(&gateway.desk)));
+    let permits = Arc::new(Semaphore::new(config.connections_max.min(Semaphore::MAX_PERMITS)));
+    let mut builder = Builder::new(TokioExecutor::new());
+    builder
+        .http1()
+        .timer(TokioTimer::new())
+        .header_read_timeout(config.head_timeout)
+        .max_headers(HEADERS_MAX)
+        .max_buf_size(HEAD_LEN_MAX);
+    builder
+        .http2()
+        .timer(TokioTimer::new())
+        .max_header_list_size(HTTP2_HEAD_LEN_MAX)
+        .max_concurrent_streams(STREAMS_MAX)
+        // A proxy has one connection for many buyers, who may all give up at once.
+        .max_pending_accept_reset_streams(STREAMS_MAX as usize)
+        .keep_alive_interval(KEEP_ALIVE);
+    let graceful = GracefulShutdown::new();
+    // Dropping it ends the connections that are still open after `drain_timeout`.
+    let mut connections = JoinSet::new();
+
+    loop {
+        let permit = tokio::select! {
+            permit = Arc::clone(&permits).acquire_owned() => permit,
+            _ = &mut shutdown => break,
+        };
+        let Ok(permit) = permit else { break };
+        let (io, peer) = tokio::select! {
+            accepted = listener.next() => accepted,
+            _ = &mut shutdown => break,
+        };
+        let connection = Connection { _taken: Arc::new((gateway.desk.metrics.connected(), permit)) };
+        let io = FirstBytes::new(with_write_timeout(io, config.write_timeout));
+        let has_come = io.flag();
+        let io = FinalResponse::new(io, Arc::clone(&gateway.edge));
+        let (edge, router, carried) = (Arc::clone(&gateway.edge), router.clone(), connection.clone());
+        let service = service_fn(move |mut request: Request<Incoming>| {
+            if let Some(response) = edge.at_once(&request, peer) {
+                return Either::Left(ready(Ok(response)));
+            }
+            request.extensions_mut().insert(carried.clone());
+            if let Some(peer) = peer {
+                request.extensions_mut().insert(ConnectInfo(peer));
+            }
+            // A router is always ready.
+            Either::Right(
+                router.clone().call(request.map(|body| DrainedBody::new(body, edge.desk.config.body_timeout))),
+            )
+        });
+        let head_timeout = config.head_timeout;
+        let silent = async move {
+            tokio::time::sleep(head_timeout).await;
+            if has_come.load(Ordering::Relaxed) {
+                // From here on hyper's own timeouts apply.
+                std::future::pending::<()>().await;
+            }
+        };
+        let served = builder.serve_connection_with_upgrades(TokioIo::new(io), service);
+        let served = graceful.watch(served.into_owned());
+        while connections.try_join_next().is_some() {}
+        connections.spawn(async move {
+            tokio::select! {
+                biased;
+                ended = served => {
+                    if let Err(error) = ended {
+                        tracing::debug!(error, "a connection ended with an error");
+                    }
+                }
+                () = silent => tracing::debug!("a connection sent no request in time"),
+            }
+            drop(connection);
+        });
+    }
+    drop(listener);
+    drop(beside);
+    let streams = &gateway.desk.streams;
+    streams.stop();
+    let ended = async { tokio::join!(graceful.shutdown(), streams.ended()) };
+    if tokio::time::timeout(config.drain_timeout, ended).await.is_err() {
+        tracing::info!("requests were still under way when the gateway stopped");
+    }
+    drop(connections);
+}

@@ -1,0 +1,164 @@
+//! Room for requests under way. Whoever needs much of it leaves room for others.
+//!
+//! A show may take three slots for each one that is free, and so may a group of shows. Alone, it gets three quarters
+//! of the gateway; the more others need, the less. So neither a show for which everybody comes, nor one whose group
+//! does not answer, keeps people away from the others.
+
+use crate::common::metrics::Full;
+use parking_lot::Mutex;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use vestibule_engine::{GroupId, HoldId, OrderId, ShowtimeId};
+
+/// How many slots a show or a group may have for each free one.
+const TAKEN_FOR_EACH_FREE: usize = 3;
+
+/// The slots of a gateway.
+pub(crate) struct Slots {
+    max: usize,
+    taken: Mutex<Taken>,
+}
+
+#[derive(Default)]
+struct Taken {
+    all: usize,
+    by_group: BTreeMap<GroupId, usize>,
+    by_show: BTreeMap<ShowtimeId, usize>,
+}
+
+/// What a request is about, as far as its path says it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct Topic {
+    /// The directory, if it is about no show.
+    group: GroupId,
+    show: Option<ShowtimeId>,
+}
+
+impl Topic {
+    fn of(path: &str) -> Self {
+        for part in path.split('/').filter(|part| part.contains('_')) {
+            if let Ok(show) = part.parse::<ShowtimeId>() {
+                return Self { group: show.group(), show: Some(show) };
+            }
+            let group =
+                part.parse::<HoldId>().map(HoldId::group).or_else(|_| part.parse::<OrderId>().map(OrderId::group));
+            if let Ok(group) = group {
+                return Self { group, show: None };
+            }
+        }
+        Self { group: GroupId::DIRECTORY, show: None }
+    }
+}
+
+impl Slots {
+    pub(crate) fn new(max: usize) -> Arc<Self> {
+        Arc::new(Self { max, taken: Mutex::default() })
+    }
+
+    /// Takes a slot for a request to this path, until the result is dropped.
+    pub(crate) fn take(self: &Arc<Self>, path: &str) -> Result<Slot, Full> {
+        let topic = Topic::of(path);
+        let mut taken = self.taken.lock();
+        let free = self.max.saturating_sub(taken.all);
+        if free == 0 {
+            return Err(Full::Gateway);
+        }
+        let of_group = taken.by_group.get(&topic.group).copied().unwrap_or(0);
+        let of_show = topic.show.and_then(|show| taken.by_show.get(&show).copied()).unwrap_or(0);
+        if of_group.max(of_show) >= free.saturating_mul(TAKEN_FOR_EACH_FREE) {
+            return Err(Full::Share);
+        }
+        taken.all += 1;
+        *taken.by_group.entry(topic.group).or_default() += 1;
+        if let Some(show) = topic.show {
+            *taken.by_show.entry(show).or_default() += 1;
+        }
+        Ok(Slot { slots: Arc::clone(self), topic })
+    }
+}
+
+/// A slot that is taken.
+pub(crate) struct Slot {
+    slots: Arc<Slots>,
+    topic: Topic,
+}
+
+impl Drop for Slot {
+    fn drop(&mut self) {
+        let mut taken = self.slots.taken.lock();
+        taken.all -= 1;
+        leave(&mut taken.by_group, self.topic.group);
+        if let Some(show) = self.topic.show {
+            leave(&mut taken.by_show, show);
+        }
+    }
+}
+
+fn leave<K: Ord>(taken: &mut BTreeMap<K, usize>, key: K) {
+    if let Some(count) = taken.get_mut(&key) {
+        *count -= 1;
+        if *count == 0 {
+            taken.remove(&key);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn show(group: u32, number: u64) -> ShowtimeId {
+        ShowtimeId::new(GroupId(group), number)
+    }
+
+    /// Takes as many slots as it gets.
+    fn fill(slots: &Arc<Slots>, path: &str) -> Vec<Slot> {
+        std::iter::from_fn(|| slots.take(path).ok()).collect()
+    }
+
+    #[test]
+    fn a_crowd_leaves_room_for_others_and_gives_it_back() {
+        let slots = Slots::new(4_096);
+        let (hot, cold) = (format!("/api/v1/showtimes/{}/queue", show(1, 1)), format!("/showtimes/{}", show(2, 1)));
+        let crowd = fill(&slots, &hot);
+        assert_eq!(crowd.len(), 3_072);
+        assert_eq!(slots.take(&hot).err(), Some(Full::Share));
+        assert_eq!(fill(&slots, &cold).len(), 768, "the others have most of the rest");
+        assert!(slots.take("/health/live").is_ok());
+        drop(crowd);
+        assert_eq!(fill(&slots, &cold).len(), 3_072);
+        let taken = slots.taken.lock();
+        assert_eq!((taken.all, taken.by_group.len(), taken.by_show.len()), (0, 0, 0));
+    }
+
+    #[test]
+    fn the_shows_of_one_group_do_not_fill_the_gateway_together() {
+        let slots = Slots::new(400);
+        let crowds: Vec<_> =
+            (1..=50).map(|number| fill(&slots, &format!("/showtimes/{}/seats", show(1, number)))).collect();
+        assert_eq!(crowds.iter().map(Vec::len).sum::<usize>(), 300);
+        assert_eq!(fill(&slots, &format!("/showtimes/{}/seats", show(2, 1))).len(), 75);
+    }
+
+    #[test]
+    fn a_small_gateway_still_serves() {
+        assert_eq!(Slots::new(0).take("/").err(), Some(Full::Gateway));
+        let slots = Slots::new(1);
+        let only = slots.take("/").expect("there is room");
+        assert_eq!(slots.take("/").err(), Some(Full::Gateway));
+        drop(only);
+        assert!(slots.take("/").is_ok());
+    }
+
+    #[test]
+    fn the_path_says_what_a_request_is_about() {
+        let id = show(3, 7);
+        assert_eq!(Topic::of(&format!("/api/v1/showtimes/{id}/holds")), Topic { group: GroupId(3), show: Some(id) });
+        let (hold, order) = (HoldId::new(GroupId(3), 1), OrderId::new(GroupId(4), 1));
+        assert_eq!(Topic::of(&format!("/api/v1/holds/{hold}/extend")), Topic { group: GroupId(3), show: None });
+        assert_eq!(Topic::of(&format!("/orders/{order}")), Topic { group: GroupId(4), show: None });
+        for other in ["/", "/api/v1/events", "/slot/a_b.c_d", "/showtimes/showtime_/seats"] {
+            assert_eq!(Topic::of(other), Topic { group: GroupId::DIRECTORY, show: None }, "{other}");
+        }
+    }
+}

@@ -1,0 +1,169 @@
+//! Gives rounds to the lines that wait for them.
+//!
+//! Several gateways may do so at once: a round has only one signature, and recording it again changes nothing. A
+//! gateway without addresses logs a warning for lines that have waited too long.
+
+use super::state::Desk;
+use crate::drand::{Chain, Sources};
+use crate::common::fault::Fault;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Weak;
+use std::time::Duration;
+use tokio::time::Instant;
+use vestibule_cluster::Applied;
+use vestibule_engine::{GroupId, Millis, PlannedBeacon, RecordBeacon, RequestId, ShardCommand, ShowtimeId, Timestamp};
+
+/// How often groups are asked for which rounds their lines wait.
+const ASK_EVERY: Duration = Duration::from_secs(10);
+/// How often to check whether a round is due.
+const LOOK_EVERY: Duration = Duration::from_millis(500);
+/// The pause after a round could not be delivered; it doubles each time.
+const PAUSE_MIN: Duration = Duration::from_secs(1);
+const PAUSE_MAX: Duration = Duration::from_secs(60);
+/// How long other gateways have to deliver a round, before a gateway without addresses warns that it is missing.
+const OTHERS_HAVE: Millis = Millis(10_000);
+
+/// A round of a chain.
+type Round = (&'static str, u64);
+
+#[derive(Default)]
+struct Watch {
+    planned: BTreeMap<GroupId, Vec<PlannedBeacon>>,
+    asked_at: Option<Instant>,
+    /// Rounds that could not be delivered: when to retry, and the length of that pause.
+    paused: BTreeMap<Round, (Instant, Duration)>,
+    /// Lines whose missing round is in the log already.
+    warned: BTreeSet<ShowtimeId>,
+}
+
+/// Runs as long as the gateway exists.
+pub(crate) async fn bring_rounds(desk: Weak<Desk>, sources: Sources) {
+    let mut watch = Watch::default();
+    while let Some(desk) = desk.upgrade() {
+        watch.look(&desk, &sources).await;
+        drop(desk);
+        tokio::time::sleep(LOOK_EVERY).await;
+    }
+}
+
+impl Watch {
+    async fn look(&mut self, desk: &Desk, sources: &Sources) {
+        if self.asked_at.is_none_or(|at| at.elapsed() >= ASK_EVERY) {
+            self.ask(desk).await;
+            self.asked_at = Some(Instant::now());
+            if sources.is_empty() {
+                self.warn(desk.clock.now());
+            }
+        }
+        if sources.is_empty() {
+            return;
+        }
+        for (round, (chain, showtimes)) in self.due(desk) {
+            if bring(desk, sources, chain, round.1, &showtimes).await {
+                self.paused.remove(&round);
+                let is_over = |beacon: &PlannedBeacon| showtimes.contains(&beacon.showtime);
+                self.planned.values_mut().for_each(|planned| planned.retain(|beacon| !is_over(beacon)));
+            } else {
+                let pause = self.paused.get(&round).map_or(PAUSE_MIN, |(_, pause)| (*pause * 2).min(PAUSE_MAX));
+                self.paused.insert(round, (Instant::now() + pause, pause));
+            }
+        }
+    }
+
+    /// Asks all groups. If one does not answer, its last answer stays.
+    async fn ask(&mut self, desk: &Desk) {
+        let count = desk.mirror.group_count().await.unwrap_or_default();
+        for group in (1..=count).map(GroupId) {
+            match desk.cluster.planned_beacons(group).await.map_err(Fault::from) {
+                Ok(planned) => drop(self.planned.insert(group, planned)),
+                Err(fault) => {
+                    tracing::debug!(%group, code = %fault.code(), "the group does not say for which rounds its lines wait")
+                }
+            }
+        }
+        let planned = |round: &Round| self.planned.values().flatten().any(|beacon| beacon.plan.round == round.1);
+        self.paused.retain(|round, _| planned(round));
+    }
+
+    fn warn(&mut self, now: Timestamp) {
+        for (showtime, (chain, round)) in self.stranded(now) {
+            tracing::warn!(
+                %showtime,
+                chain,
+                round,
+                "this line waits for its round of drand, and no --drand-url is given: bring it with `vestibule ctl beacon`"
+            );
+        }
+    }
+
+    /// Lines that still wait although their round was published a while ago. Each is returned once.
+    fn stranded(&mut self, now: Timestamp) -> Vec<(ShowtimeId, Round)> {
+        let mut waiting = BTreeMap::new();
+        for beacon in self.planned.values().flatten().filter(|beacon| beacon.opens_at <= Some(now)) {
+            let Some(chain) = Chain::of(&beacon.plan.source) else { continue };
+            if chain.published_at(beacon.plan.round) + OTHERS_HAVE <= now {
+                waiting.insert(beacon.showtime, (chain.name, beacon.plan.round));
+            }
+        }
+        self.warned.retain(|showtime| waiting.contains_key(showtime));
+        waiting.into_iter().filter(|(showtime, _)| self.warned.insert(*showtime)).collect()
+    }
+
+    /// Published rounds, and the lines that wait for them.
+    fn due(&self, desk: &Desk) -> BTreeMap<Round, (&'static Chain, Vec<ShowtimeId>)> {
+        let now = desk.clock.now();
+        let mut due = BTreeMap::new();
+        for beacon in self.planned.values().flatten().filter(|beacon| beacon.opens_at <= Some(now)) {
+            let Some(chain) = Chain::of(&beacon.plan.source) else { continue };
+            let round = (chain.name, beacon.plan.round);
+            let is_paused = self.paused.get(&round).is_some_and(|(until, _)| *until > Instant::now());
+            if chain.published_at(round.1) <= now && !is_paused {
+                due.entry(round).or_insert_with(|| (chain, Vec::new())).1.push(beacon.showtime);
+            }
+        }
+        due
+    }
+}
+
+/// Fetches a round and gives it to these lines. `false` if one of them did not get it.
+async fn bring(desk: &Desk, sources: &Sources, chain: &'static Chain, round: u64, showtimes: &[ShowtimeId]) -> bool {
+    let Some(randomness) = sources.fetch(chain, round, &desk.heavy).await else { return false };
+    let mut have_all = true;
+    for &showtime in showtimes {
+        let command = RecordBeacon { showtime, round, randomness: randomness.clone() };
+        let request = RequestId(desk.ids.draw());
+        let applied = desk.cluster.shard(showtime.group(), request, ShardCommand::RecordBeacon(command)).await;
+        match applied.and_then(Applied::outcome).map_err(Fault::from) {
+            Ok(_) => tracing::info!(%showtime, chain = chain.name, round, "the line is drawn"),
+            Err(fault) => {
+                have_all = false;
+                tracing::warn!(%showtime, round, code = %fault.code(), detail = %fault, "the line does not take its round");
+            }
+        }
+    }
+    have_all
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use vestibule_engine::BeaconPlan;
+
+    #[test]
+    fn a_line_without_its_round_is_named_once() {
+        let (chain, round) = (&Chain::KNOWN[0], 34_120_622);
+        let published_at = chain.published_at(round);
+        let planned = |counter, source: String| PlannedBeacon {
+            showtime: ShowtimeId::new(GroupId(1), counter),
+            opens_at: Some(published_at),
+            plan: BeaconPlan { source, round },
+        };
+        let (drand, other) = (planned(1, chain.source()), planned(2, "a lottery".to_owned()));
+        let named = vec![(drand.showtime, (chain.name, round))];
+        let mut watch = Watch::default();
+        watch.planned.insert(GroupId(1), vec![drand, other]);
+        assert!(watch.stranded(published_at).is_empty(), "another gateway may bring it");
+        assert_eq!(watch.stranded(published_at + OTHERS_HAVE), named);
+        assert!(watch.stranded(published_at + OTHERS_HAVE).is_empty(), "it was named before");
+    }
+}

@@ -1,0 +1,271 @@
+//! The box office: organisers find orders of their house, and help the buyers.
+
+use super::done::{Conclude, Done};
+use super::orders::{OrderHere, ordered};
+use super::seat_words;
+use super::state::Desk;
+use crate::common::fault::Fault;
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::typed;
+use crate::cache::OnTheBill;
+use crate::tokens::{Caller, PlaceGrant};
+use futures::stream::{self, StreamExt, TryStreamExt};
+use std::cmp::Reverse;
+use std::sync::Arc;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    BoughtView, EventFilter, GroupId, OrderFilter, OrderId, OrderNote, OrderState, OrderView, OrganisationId, Places,
+    ReaddressOrder, RenameOrder, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketId,
+};
+
+/// The longest page of a list.
+const LIMIT_MAX: u32 = 1_000;
+/// The longest text to search for, in characters: an address may have 254.
+const TEXT_LEN_MAX: usize = 254;
+/// The most queries to one group for a page: each looks through a bounded number of orders.
+const QUESTIONS_MAX: usize = 20;
+/// How many groups and showtimes are asked at once.
+const AT_ONCE: usize = 8;
+/// How many events with future showtimes are searched for a seat, and how many of their showtimes.
+const EVENTS_MAX: u32 = 100;
+const SHOWTIMES_MAX: usize = 200;
+/// A text that names more seats than this, such as a whole row, is searched for only in names and addresses.
+const SEATS_MEANT_MAX: usize = 20;
+/// Longer texts are not read as the name of a seat, in bytes. The text is parsed once for each showtime.
+const SEAT_LEN_MAX: usize = 200;
+
+/// What an organiser searches for.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct OrderSearch {
+    pub(crate) showtime: Option<ShowtimeId>,
+    /// Part of a name or address, a seat, or the id of an order.
+    pub(crate) text: String,
+    pub(crate) state: Option<OrderState>,
+    pub(crate) limit: u32,
+    /// The `next` of the last page.
+    pub(crate) cursor: Option<String>,
+}
+
+/// Orders of a house, the newest first.
+#[derive(Default)]
+pub(crate) struct OrdersFound {
+    pub(crate) orders: Vec<OrderHere>,
+    /// The cursor of the next page, if there is one.
+    pub(crate) next: Option<String>,
+}
+
+impl Desk {
+    /// Orders of the caller's house.
+    pub(crate) async fn find_orders(&self, caller: Caller, search: &OrderSearch) -> Result<OrdersFound, Fault> {
+        if !(1..=LIMIT_MAX).contains(&search.limit) {
+            return Err(Fault::Malformed(format!("limit is not between 1 and {LIMIT_MAX}")).of_field("limit"));
+        }
+        let (organisation, groups) = match search.showtime {
+            Some(id) => (self.own_showtime(caller, id).await?.1.info.organisation, vec![id.group()]),
+            None => {
+                let groups = 1..=self.mirror.group_count().await?;
+                (caller.organiser()?.organisation()?, groups.map(GroupId).collect())
+            }
+        };
+        let text = search.text.trim();
+        if text.chars().count() > TEXT_LEN_MAX {
+            let detail = format!("a search for orders takes {TEXT_LEN_MAX} characters at most");
+            return Err(Fault::Malformed(detail).of_field("q"));
+        }
+        if let Some(id) = order_named(text) {
+            let found = self.find_one(caller, id, search).await?;
+            // If the text looks like an order id but no such order is found, it may be part of an address.
+            if !found.orders.is_empty() {
+                return Ok(found);
+            }
+        }
+        let filter = OrderFilter {
+            organisation,
+            showtime: search.showtime,
+            state: search.state,
+            text: Some(text.to_owned()).filter(|text| !text.is_empty()),
+            seats: self.seats_meant(organisation, search.showtime, text).await?,
+            before: None,
+            limit: search.limit,
+        };
+        let marks = marks_of(search.cursor.as_deref(), &groups)?;
+        let pages = stream::iter(marks.clone()).map(|mark| self.page_of_group(&filter, mark)).buffered(AT_ONCE);
+        let (orders, marks) = merge(pages.try_collect().await?, &marks, search.limit as usize);
+        let next = marks.iter().any(|mark| mark.counter() > 0).then(|| {
+            let marks: Vec<String> = marks.iter().map(|mark| format!("{:x}", mark.counter())).collect();
+            marks.join("-")
+        });
+        let orders = stream::iter(orders).map(|bought| self.here(Box::new(bought.order), bought.name));
+        let orders = orders.buffered(AT_ONCE);
+        Ok(OrdersFound { orders: orders.try_collect().await?, next })
+    }
+
+    /// The order with this id, if it matches the search.
+    async fn find_one(&self, caller: Caller, id: OrderId, search: &OrderSearch) -> Result<OrdersFound, Fault> {
+        let found = match self.see_bought(caller, id).await.map(|(here, _)| here) {
+            Err(fault) if !fault.is_accident() => None,
+            found => Some(found?),
+        };
+        let is_meant = |here: &OrderHere| {
+            search.showtime.is_none_or(|showtime| showtime == here.order.showtime)
+                && search.state.is_none_or(|state| state == here.order.state)
+        };
+        Ok(OrdersFound { orders: found.into_iter().filter(is_meant).collect(), next: None })
+    }
+
+    /// Orders of one group before a mark, and the mark after them: its counter is 0 if there are no more.
+    async fn page_of_group(&self, filter: &OrderFilter, mark: OrderId) -> Result<(Vec<BoughtView>, OrderId), Fault> {
+        let (mut found, mut mark, limit) = (Vec::new(), mark, filter.limit as usize);
+        for _ in 0..QUESTIONS_MAX {
+            if found.len() >= limit || mark.counter() == 0 {
+                break;
+            }
+            let limit = (limit - found.len()) as u32;
+            let filter = OrderFilter { before: Some(mark), limit, ..filter.clone() };
+            let (orders, next) = self.cluster.orders(mark.group(), filter).await?;
+            found.extend(orders);
+            mark = next.unwrap_or(OrderId::new(mark.group(), 0));
+        }
+        Ok((found, mark))
+    }
+
+    /// The seats that a text may name, in one showtime or in all future ones.
+    async fn seats_meant(
+        &self,
+        house: OrganisationId,
+        only: Option<ShowtimeId>,
+        text: &str,
+    ) -> Result<Vec<(ShowtimeId, SeatId)>, Fault> {
+        if text.is_empty() || text.len() > SEAT_LEN_MAX || text.contains(['@', '\n']) {
+            return Ok(Vec::new());
+        }
+        let showtimes = match only {
+            Some(id) => vec![id],
+            None => self.showtimes_to_come(house).await?.into_iter().map(|(id, _)| id).collect(),
+        };
+        let in_showtime = async |id: ShowtimeId| {
+            let showtime = self.mirror.showtime(id).await.ok()?;
+            let seats = seat_words::find(text, &showtime.layout);
+            Some(seats).filter(|seats| seats.len() <= SEATS_MEANT_MAX).map(|seats| (id, seats))
+        };
+        let mut meant = Vec::new();
+        for id in showtimes {
+            let found = in_showtime(id).await;
+            meant.extend(found.into_iter().flat_map(|(id, seats)| seats.into_iter().map(move |seat| (id, seat))));
+        }
+        Ok(meant)
+    }
+
+    /// The future showtimes of a house, the next one first.
+    pub(crate) async fn showtimes_to_come(
+        &self,
+        house: OrganisationId,
+    ) -> Result<Vec<(ShowtimeId, Arc<OnTheBill>)>, Fault> {
+        let now = self.clock.now();
+        let filter =
+            EventFilter { organisation: Some(house), from: Some(now), limit: EVENTS_MAX, ..EventFilter::default() };
+        let mut coming = Vec::new();
+        for event in self.see_events(filter).await?.events.iter() {
+            let Ok(bill) = self.on_the_bill(event.event).await else { continue };
+            let later = bill.showtimes.iter().filter(|showtime| showtime.starts_at > now);
+            coming.extend(later.map(|showtime| (showtime.starts_at, showtime.showtime, bill.clone())));
+        }
+        coming.sort_by_key(|(starts_at, id, _)| (*starts_at, *id));
+        Ok(coming.into_iter().take(SHOWTIMES_MAX).map(|(_, id, bill)| (id, bill)).collect())
+    }
+
+    /// An order of the caller's house, and the places that were refunded.
+    pub(crate) async fn see_bought(&self, caller: Caller, id: OrderId) -> Result<(OrderHere, Places), Fault> {
+        caller.organiser()?;
+        let (here, refunded) = self.find_here(id).await?;
+        Ok((here.run_by(caller)?, refunded))
+    }
+
+    /// What organisers did to an order that the caller has found, the oldest first.
+    pub(crate) async fn notes_of(&self, order: &OrderView) -> Result<Vec<OrderNote>, Fault> {
+        Ok(self.cluster.order_notes(order.order).await?)
+    }
+
+    /// The place in line of the buyer, if there was a line.
+    pub(crate) async fn place_before(&self, order: &OrderView) -> Option<u64> {
+        let query = ShardQuery::Ticket { showtime: order.showtime, number: order.ticket? };
+        match self.cluster.ask_shard(order.order.group(), &query, Consistency::AppliedMin(0)).await {
+            Ok((ShardAnswer::Ticket(ticket), _)) => ticket?.place,
+            _ => None,
+        }
+    }
+
+    /// Changes the address or the name of an order, or both.
+    pub(crate) async fn change_buyer(
+        &self,
+        caller: Caller,
+        id: OrderId,
+        (email, name): (Option<&str>, Option<&str>),
+        key: &IdempotencyKey,
+    ) -> Result<Done<OrderHere>, Fault> {
+        let organiser = caller.organiser()?;
+        let email = email.map(typed::address).transpose()?;
+        let name = name.map(typed::buyer).transpose()?;
+        let (before, _) = self.see_bought(caller, id).await?;
+        let mut changed = None;
+        if let Some(email) = email {
+            let command = ShardCommand::ReaddressOrder(ReaddressOrder { order: id, email });
+            let applied = self.cluster.shard(id.group(), key.request(&*self.ids, organiser.user), command).await?;
+            changed = Some(applied.done(None, ordered)?);
+        }
+        if let Some(name) = &name {
+            let command = ShardCommand::RenameOrder(RenameOrder { order: id, name: name.clone() });
+            let request = key.step("name").request(&*self.ids, organiser.user);
+            changed = Some(self.cluster.shard(id.group(), request, command).await?.done(None, ordered)?);
+        }
+        let changed = changed.ok_or_else(|| Fault::Malformed("neither an email nor a name is given".to_owned()))?;
+        Ok(changed.map(|order| OrderHere { order, name: name.or(before.name), showtime: before.showtime }))
+    }
+
+    /// What a link opens that shows the tickets of an order on any device. It acts for the buyer: like the link to a place
+    /// in line it opens all that they have in this showtime, and nothing else of theirs.
+    pub(crate) async fn share_order(&self, caller: Caller, id: OrderId) -> Result<PlaceGrant, Fault> {
+        let organiser = caller.organiser()?;
+        let OrderHere { order, showtime, .. } = self.see_bought(caller, id).await?.0;
+        tracing::info!(order = %id, by = %organiser.user, "a link to the tickets of an order was made");
+        let owner = Caller::plain(order.user, caller.grant, false);
+        let ticket = TicketId { showtime: order.showtime, number: order.ticket.unwrap_or_default() };
+        Ok(PlaceGrant { owner, ticket, position: 0, starts_at: showtime.starts_at() })
+    }
+}
+
+/// The order with this id, with or without the prefix, or with this number as its tickets have it: `1-0042`.
+pub(crate) fn order_named(text: &str) -> Option<OrderId> {
+    if let Some((group, counter)) = text.split_once('-') {
+        return Some(OrderId::new(GroupId(group.parse().ok()?), counter.parse::<u32>().ok()?.into()));
+    }
+    let text = text.to_lowercase();
+    text.parse().or_else(|_| format!("order_{text}").parse()).ok()
+}
+
+/// The order before which each group continues: from the cursor, or from its newest order.
+fn marks_of(cursor: Option<&str>, groups: &[GroupId]) -> Result<Vec<OrderId>, Fault> {
+    let Some(cursor) = cursor else { return Ok(groups.iter().map(|&group| OrderId::new(group, u64::MAX)).collect()) };
+    let counters: Option<Vec<u64>> = cursor.split('-').map(|mark| u64::from_str_radix(mark, 16).ok()).collect();
+    let fault = || Fault::Malformed("the cursor is not that of this list".to_owned()).of_field("cursor");
+    let counters = counters.filter(|counters| counters.len() == groups.len()).ok_or_else(fault)?;
+    Ok(groups.iter().zip(counters).map(|(&group, counter)| OrderId::new(group, counter)).collect())
+}
+
+/// The newest orders of all groups, and the mark of each group after them.
+fn merge(pages: Vec<(Vec<BoughtView>, OrderId)>, before: &[OrderId], limit: usize) -> (Vec<BoughtView>, Vec<OrderId>) {
+    let lens: Vec<usize> = pages.iter().map(|(orders, _)| orders.len()).collect();
+    let mut marks: Vec<OrderId> = pages.iter().map(|(_, mark)| *mark).collect();
+    let orders =
+        pages.into_iter().enumerate().flat_map(|(group, (orders, _))| orders.into_iter().map(move |it| (group, it)));
+    let mut orders: Vec<(usize, BoughtView)> = orders.collect();
+    orders.sort_by_key(|(group, it)| (Reverse(it.order.placed_at), *group, Reverse(it.order.order)));
+    orders.truncate(limit);
+    for (group, mark) in marks.iter_mut().enumerate() {
+        let mut taken = orders.iter().filter(|(of, _)| *of == group);
+        if taken.clone().count() < lens[group] {
+            *mark = taken.next_back().map_or(before[group], |(_, it)| it.order.order);
+        }
+    }
+    (orders.into_iter().map(|(_, order)| order).collect(), marks)
+}

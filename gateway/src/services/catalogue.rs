@@ -1,0 +1,81 @@
+//! Events and their showtimes, as everybody sees them.
+
+use super::state::Desk;
+use crate::common::fault::Fault;
+use crate::cache::{Calendar, EventsFound, OnTheBill, read_event};
+use crate::tokens::Caller;
+use std::sync::Arc;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, Particulars, SEARCH_LEN_MAX, ShowtimeRecord,
+};
+
+/// The longest page of a list.
+const LIMIT_MAX: u32 = 1_000;
+
+impl Desk {
+    /// Events by filter, from this gateway's copy of the catalogue. Without one the directory answers.
+    pub(crate) async fn see_events(&self, filter: EventFilter) -> Result<EventsFound, Fault> {
+        self.see_programme(filter, Calendar::default()).await
+    }
+
+    /// The same by the calendars of the venues.
+    pub(crate) async fn see_programme(&self, filter: EventFilter, calendar: Calendar) -> Result<EventsFound, Fault> {
+        if !(1..=LIMIT_MAX).contains(&filter.limit) {
+            return Err(Fault::Malformed(format!("limit is not between 1 and {LIMIT_MAX}")).of_field("limit"));
+        }
+        // No event matches such a text, so it is neither searched for nor cached.
+        if [&filter.text, &filter.city, &filter.category].into_iter().flatten().any(|text| text.len() > SEARCH_LEN_MAX)
+        {
+            return Ok(EventsFound::default());
+        }
+        if let Some(found) = self.catalogue.find(&filter, calendar).await {
+            return Ok(found);
+        }
+        match self.cluster.ask_directory(&DirectoryQuery::Events(filter), Consistency::AppliedMin(0)).await? {
+            DirectoryAnswer::Events { events, next } => {
+                Ok(EventsFound { events: events.into(), next, ..EventsFound::default() })
+            }
+            _ => Err(Fault::internal("asking for events gave something else")),
+        }
+    }
+
+    /// The cities and the categories of the events that were searched last.
+    pub(crate) fn facets(&self) -> [Vec<String>; 2] {
+        self.catalogue.facets()
+    }
+
+    /// The prices of a showtime, and whether it is sold out or called off: for lists of events.
+    pub(crate) async fn glance(&self, record: &ShowtimeRecord) -> Arc<Particulars> {
+        self.glances.at(&self.cluster, record).await
+    }
+
+    /// An event, whether or not it is public.
+    pub(crate) async fn find_event(
+        &self,
+        id: EventId,
+        consistency: Consistency,
+    ) -> Result<Option<Box<EventEntry>>, Fault> {
+        match self.cluster.ask_directory(&DirectoryQuery::Event(id), consistency).await? {
+            DirectoryAnswer::Event(event) => Ok(event),
+            _ => Err(Fault::internal("asking for an event gave something else")),
+        }
+    }
+
+    /// An event with its showtimes, by start, without those that are still being set up. An event that has only drafts
+    /// is visible to its own house only.
+    pub(crate) async fn see_event(
+        &self,
+        id: EventId,
+        asked_by: Option<Caller>,
+    ) -> Result<(Box<EventEntry>, Vec<ShowtimeRecord>), Fault> {
+        let organiser = asked_by.and_then(|caller| caller.organiser().ok());
+        read_event(&self.cluster, id, |house| organiser.is_some_and(|organiser| organiser.must_own(house).is_ok()))
+            .await
+    }
+
+    /// An event with its showtimes as pages show them: see [`Playbill::event`](crate::mirror::Playbill::event).
+    pub(crate) async fn on_the_bill(&self, id: EventId) -> Result<Arc<OnTheBill>, Fault> {
+        self.playbill.event(&self.cluster, id).await
+    }
+}

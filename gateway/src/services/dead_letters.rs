@@ -1,0 +1,152 @@
+//! What operators see of relays: how far each sink has come, and what could not be delivered. They retry it or drop it.
+
+use super::state::Desk;
+use crate::common::fault::Fault;
+use futures::future::{join_all, try_join_all};
+use std::collections::BTreeMap;
+use std::fmt;
+use std::str::FromStr;
+use vestibule_cluster::{CallError, Consistency};
+use vestibule_engine::{
+    GroupId, Lane, LaneFilter, LaneView, Lanes, MendLanes, Outcome, ParcelId, Refusal, Remedy, RemoveSink,
+    ShardCommand, ShowtimeId, SinkView,
+};
+
+/// The most lanes of one sink that are listed.
+const LISTED_MAX: usize = 50;
+
+/// All sinks and their parked lanes.
+#[derive(Debug, Default)]
+pub(crate) struct DeadLetters {
+    /// By name, each summed over all groups.
+    pub(crate) sinks: Vec<SinkView>,
+    /// Some of each sink, with its name.
+    pub(crate) lanes: Vec<(String, LaneName, LaneView)>,
+    /// Groups that gave no answer.
+    pub(crate) silent: Vec<GroupId>,
+}
+
+/// A parked lane, and the parcel that was first in it when somebody looked.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct LaneName {
+    pub(crate) group: GroupId,
+    lane: Lane,
+    pub(crate) first: ParcelId,
+}
+
+impl fmt::Display for LaneName {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { group, lane: Lane { receiver, showtime, key }, first: (sequence, part) } = self;
+        write!(f, "{}-{receiver}-{}-{key}-{sequence}-{part}", group.0, showtime.map_or(0, |it| it.0))
+    }
+}
+
+impl FromStr for LaneName {
+    type Err = Fault;
+
+    fn from_str(text: &str) -> Result<Self, Fault> {
+        let numbers: Option<Vec<u64>> = text.split('-').map(|number| number.parse().ok()).collect();
+        let Some(&[group @ 0..=0xffff, receiver, showtime, key, sequence, part]) = numbers.as_deref() else {
+            return Err(Refusal::NoSuchDelivery.into());
+        };
+        let lane = Lane { receiver, showtime: (showtime != 0).then_some(ShowtimeId(showtime)), key };
+        Ok(Self { group: GroupId(group as u32), lane, first: (sequence, part) })
+    }
+}
+
+/// Adds a sink of one group to the same of others.
+fn add(sum: &mut SinkView, view: &SinkView) {
+    sum.waits_since = sum.waits_since.into_iter().chain(view.waits_since).min();
+    sum.next_at = sum.next_at.into_iter().chain(view.next_at).min();
+    sum.leased_until = sum.leased_until.max(view.leased_until);
+    (sum.parked, sum.given_up) = (sum.parked + view.parked, sum.given_up + view.given_up);
+}
+
+impl Desk {
+    pub(crate) async fn see_dead_letters(&self) -> Result<DeadLetters, Fault> {
+        let of_group = async |group| (group, self.cluster.sinks(group, None, Consistency::AppliedMin(0)).await);
+        let (mut found, mut sums) = (DeadLetters::default(), BTreeMap::<String, (SinkView, usize)>::new());
+        for (group, view) in join_all(self.all_groups().await?.map(of_group)).await {
+            found.silent.extend(view.is_err().then_some(group));
+            for sink in view.into_iter().flat_map(|view| view.sinks) {
+                let (_, listed) =
+                    sums.entry(sink.sink.clone()).and_modify(|(sum, _)| add(sum, &sink)).or_insert((sink.clone(), 0));
+                if sink.parked > 0 && *listed < LISTED_MAX {
+                    let filter = LaneFilter {
+                        sink: sink.sink.clone(),
+                        lanes: Lanes::All,
+                        after: None,
+                        limit: (LISTED_MAX - *listed) as u32,
+                    };
+                    let lanes = self.cluster.lanes(group, filter).await.unwrap_or_default();
+                    *listed += lanes.len();
+                    found.lanes.extend(
+                        lanes
+                            .into_iter()
+                            .map(|it| (sink.sink.clone(), LaneName { group, lane: it.lane, first: it.first }, it)),
+                    );
+                }
+            }
+        }
+        found.lanes.sort_by_key(|(_, _, view)| (view.setback.next_at.is_some(), view.since));
+        Ok(DeadLetters { sinks: sums.into_values().map(|(sum, _)| sum).collect(), ..found })
+    }
+
+    /// Retries or drops one lane of a sink, or all of them. Gives how many lanes were retried, or parcels dropped.
+    pub(crate) async fn mend(&self, sink: &str, lane: Option<LaneName>, remedy: Remedy) -> Result<u64, Fault> {
+        match lane {
+            Some(LaneName { group, lane, .. }) => {
+                self.mirror.check_group(group, || Refusal::NoSuchDelivery.into()).await?;
+                self.mend_in(group, sink, Lanes::One(lane), remedy).await
+            }
+            None if self.groups_with(sink).await?.is_empty() => Err(Refusal::NoSuchSink.into()),
+            None => self.mend_everywhere(sink, Lanes::All, remedy).await,
+        }
+    }
+
+    /// Removes a sink that no relay is to serve any more, so that no events are kept for it.
+    pub(crate) async fn remove_sink(&self, sink: &str) -> Result<(), Fault> {
+        let groups = self.groups_with(sink).await?;
+        if groups.is_empty() || groups.iter().any(|(_, view)| view.parked > 0) {
+            return Err(if groups.is_empty() { Refusal::NoSuchSink } else { Refusal::InUse }.into());
+        }
+        for (group, _) in groups {
+            self.cluster
+                .tell_shard(group, ShardCommand::RemoveSink(RemoveSink { sink: sink.to_owned() }))
+                .await?
+                .outcome()?;
+        }
+        Ok(())
+    }
+
+    /// The groups that have a sink, as of now.
+    async fn groups_with(&self, sink: &str) -> Result<Vec<(GroupId, SinkView)>, Fault> {
+        let of_group = async |group| match self.cluster.sinks(group, Some(sink), Consistency::Linearizable).await {
+            Err(CallError::Upgrading) => Ok(None),
+            view => view.map(|view| view.sinks.into_iter().next().map(|view| (group, view))),
+        };
+        Ok(try_join_all(self.all_groups().await?.map(of_group)).await?.into_iter().flatten().collect())
+    }
+
+    pub(super) async fn mend_everywhere(&self, sink: &str, lanes: Lanes, remedy: Remedy) -> Result<u64, Fault> {
+        let groups = self.groups_with(sink).await?.into_iter().filter(|(_, view)| view.parked > 0);
+        Ok(try_join_all(groups.map(|(group, _)| self.mend_in(group, sink, lanes, remedy))).await?.into_iter().sum())
+    }
+
+    async fn mend_in(&self, group: GroupId, sink: &str, lanes: Lanes, remedy: Remedy) -> Result<u64, Fault> {
+        /// Enough for all that a group can have. Lanes that fail again as fast as they are retried must not keep this going.
+        const STEPS_MAX: usize = 200;
+        let mut sum = 0;
+        for _ in 0..STEPS_MAX {
+            let command = ShardCommand::MendLanes(MendLanes { sink: sink.to_owned(), lanes, remedy });
+            let Outcome::Mended { count, has_more } = self.cluster.tell_shard(group, command).await?.outcome()? else {
+                break;
+            };
+            sum += count;
+            if !has_more {
+                break;
+            }
+        }
+        Ok(sum)
+    }
+}

@@ -1,0 +1,373 @@
+//! Drafts: showtimes in preparation. A house saves them step by step, nobody else sees them, and publishing puts them
+//! on sale.
+//!
+//! A draft has the id that its showtime will have, unless that gets another group for itself. The directory stores the [`Outline`] as text, and does not read it.
+
+use super::crowd::Crowd;
+use super::done::{Conclude, Done};
+use super::events::check_details;
+use super::outline::{AccessibleHours, Gap, Outline};
+use super::overlap::Named;
+use super::selling::{Scheduling, prices_of};
+use super::settings::SaleChange;
+use super::state::Desk;
+use crate::common::fault::{Fault, no_such_showtime, out_of_bounds};
+use crate::common::idempotency::{IdempotencyKey, step};
+use crate::cache::Layout;
+use crate::tokens::{Caller, Organiser};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    DirectoryAnswer, DirectoryCommand, DirectoryQuery, DraftRecord, DropDraft, EventDetails, EventId, Money,
+    OrganisationId, Outcome, Planned, PlannedDate, PublishDraft, PutDraft, Refusal, RequestId, ShowtimeId,
+    ShowtimeState, Timestamp, VenueId,
+};
+
+/// The most showtimes of one draft.
+const DATES_MAX: usize = 100;
+
+/// A draft as its house sees it.
+#[derive(Debug, Clone)]
+pub(crate) struct Draft {
+    pub(crate) id: ShowtimeId,
+    pub(crate) organisation: OrganisationId,
+    /// The existing event to which it adds a showtime.
+    pub(crate) event: Option<EventId>,
+    pub(crate) changed_at: Timestamp,
+    pub(crate) version: u64,
+    pub(crate) outline: Outline,
+}
+
+/// Any part of a draft. What is `None` stays as it is.
+pub(crate) struct DraftChange {
+    /// The details of a new event.
+    pub(crate) event: Option<EventDetails>,
+    pub(crate) venue: Option<VenueId>,
+    pub(crate) dates: Option<Vec<Timestamp>>,
+    /// By category.
+    pub(crate) prices: Option<BTreeMap<String, Money>>,
+    pub(crate) sale: SaleChange,
+    pub(crate) crowd: Crowd,
+}
+
+/// What an organiser has answered to the questions that publishing can raise.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Answers {
+    /// If the planned opening has passed, the sale opens at once.
+    pub(crate) opens_now: bool,
+    /// Other showtimes that the venue has at that time. With `None` they are not asked for.
+    pub(crate) named: Option<Named>,
+}
+
+fn read(record: DraftRecord) -> Result<Draft, Fault> {
+    let mut outline: Outline = serde_json::from_str(&record.plan).map_err(Fault::internal)?;
+    // A date that was given twice is one evening.
+    let mut known = BTreeSet::new();
+    outline.dates.retain(|date| known.insert(*date));
+    let DraftRecord { showtime, organisation, event, changed_at, version, .. } = record;
+    Ok(Draft { id: showtime, organisation, event, changed_at, version, outline })
+}
+
+impl Desk {
+    /// A draft of the caller's house. For other houses it does not exist.
+    pub(crate) async fn own_draft(&self, caller: Caller, id: ShowtimeId) -> Result<Draft, Fault> {
+        let organiser = caller.organiser()?;
+        let record = self.cluster.draft(id).await?;
+        let record = record.filter(|record| organiser.must_own(record.organisation).is_ok());
+        read(*record.ok_or_else(no_such_showtime)?)
+    }
+
+    /// The same, but a showtime that was published is told apart from one that does not exist.
+    pub(crate) async fn unpublished_draft(&self, caller: Caller, id: ShowtimeId) -> Result<Draft, Fault> {
+        match self.own_draft(caller, id).await {
+            Err(fault) if fault.is_absence() => {
+                self.own_showtime(caller, id).await?;
+                Err(Fault::AlreadyOnSale)
+            }
+            draft => draft,
+        }
+    }
+
+    /// Applies a change to what a draft says. Nothing is stored.
+    pub(crate) async fn revise(&self, caller: Caller, outline: &mut Outline, change: DraftChange) -> Result<(), Fault> {
+        let organiser = caller.organiser()?;
+        change.sale.check()?;
+        if let Some(event) = change.event {
+            check_details(&event)?;
+            outline.event = event;
+        }
+        if let Some(dates) = change.dates {
+            outline.dates = dates;
+        }
+        if let Some(prices) = change.prices {
+            outline.currency = prices.values().next().map(|price| price.currency).or(outline.currency);
+            outline.prices = prices;
+        }
+        if let Some(venue) = change.venue {
+            let layout = self.mirror.layout(venue).await?;
+            organiser.must_own(layout.organisation)?;
+            outline.has_pace = true;
+            outline.take_venue(venue, &layout);
+        }
+        outline.crowd = change.crowd.over(outline.crowd);
+        outline.change_sale(change.sale)
+    }
+
+    /// The drafts of a house, the one changed last first.
+    pub(crate) async fn drafts_of(&self, house: OrganisationId) -> Result<Vec<Draft>, Fault> {
+        let drafts: Result<Vec<_>, _> = self.cluster.drafts(house).await?.into_iter().map(read).collect();
+        let mut drafts = drafts?;
+        drafts.sort_by_key(|draft| (std::cmp::Reverse(draft.changed_at), draft.id));
+        Ok(drafts)
+    }
+
+    /// Creates a draft, for a new event or as another showtime of an existing one.
+    pub(crate) async fn begin_draft(
+        &self,
+        caller: Caller,
+        key: &IdempotencyKey,
+        event: Option<EventId>,
+        outline: &Outline,
+    ) -> Result<Done<ShowtimeId>, Fault> {
+        let organiser = caller.organiser()?;
+        self.put_draft(organiser, key, organiser.organisation()?, None, event, outline).await
+    }
+
+    /// Saves changes to a draft, unless it was changed by somebody else in the meantime.
+    pub(crate) async fn keep_draft(
+        &self,
+        caller: Caller,
+        key: &IdempotencyKey,
+        draft: &Draft,
+    ) -> Result<Done<ShowtimeId>, Fault> {
+        let organiser = caller.organiser()?;
+        let known = Some((draft.id, draft.version));
+        self.put_draft(organiser, key, draft.organisation, known, draft.event, &draft.outline).await
+    }
+
+    async fn put_draft(
+        &self,
+        organiser: Organiser,
+        key: &IdempotencyKey,
+        organisation: OrganisationId,
+        known: Option<(ShowtimeId, u64)>,
+        event: Option<EventId>,
+        outline: &Outline,
+    ) -> Result<Done<ShowtimeId>, Fault> {
+        if outline.dates.len() > DATES_MAX {
+            let reason = format!("{} dates are more than {DATES_MAX}", outline.dates.len());
+            return Err(out_of_bounds("startsAt", reason));
+        }
+        let plan = serde_json::to_string(outline).map_err(Fault::internal)?;
+        // The outline is written as a whole, so it must be based on the stored version.
+        let (draft, expected_version) = known.unzip();
+        let put = PutDraft { by: organiser.user, organisation, draft, expected_version, event, plan };
+        let request = key.step("draft").request(&*self.ids, organiser.user);
+        self.cluster.directory(request, DirectoryCommand::PutDraft(put)).await?.done(None, |outcome| match outcome {
+            Outcome::DraftStored { draft, .. } => Ok(draft),
+            other => Err(other),
+        })
+    }
+
+    /// Deletes a draft.
+    pub(crate) async fn drop_draft(
+        &self,
+        caller: Caller,
+        key: &IdempotencyKey,
+        id: ShowtimeId,
+    ) -> Result<Done<()>, Fault> {
+        let organiser = caller.organiser()?;
+        let request = key.step("drop").request(&*self.ids, organiser.user);
+        self.unpublished_draft(caller, id).await?;
+        let drop = DirectoryCommand::DropDraft(DropDraft { by: organiser.user, draft: id });
+        self.cluster.directory(request, drop).await?.done(None, |outcome| match outcome {
+            Outcome::Done => Ok(()),
+            other => Err(other),
+        })
+    }
+
+    /// Publishes a draft: puts it on sale on all of its dates. Refused if it was changed after the version `seen`, or
+    /// if there is a question that `answers` leaves open. Returns the id of its first showtime. If repeated, it finishes
+    /// the steps that are left.
+    pub(crate) async fn publish_draft(
+        &self,
+        caller: Caller,
+        key: &IdempotencyKey,
+        id: ShowtimeId,
+        seen: Option<u64>,
+        answers: &Answers,
+    ) -> Result<Done<ShowtimeId>, Fault> {
+        let organiser = caller.organiser()?;
+        let request = key.step("publish").request(&*self.ids, organiser.user);
+        let draft = match self.own_draft(caller, id).await {
+            Err(fault) if fault.is_absence() => {
+                return self.finish_published(organiser, id).await;
+            }
+            draft => draft?,
+        };
+        let (outline, now) = (&self.in_its_zone(draft.outline.clone()).await?, self.clock.now());
+        let layout = match outline.venue {
+            Some(venue) => Some(self.mirror.layout(venue).await?),
+            None => None,
+        };
+        if let Some(gap) = outline.gaps(draft.event.is_none(), layout.as_deref(), now).first() {
+            return Err(gap.fault());
+        }
+        let (Some(venue), Some(layout)) = (outline.venue, layout) else { return Err(Gap::Venue.fault()) };
+        organiser.must_own(layout.organisation)?;
+        if let Some(at) = outline.sale.opens_at.filter(|at| *at <= now && !answers.opens_now) {
+            return Err(Fault::OpeningPassed(at));
+        }
+        self.check_named(caller, answers.named.as_ref()).await?;
+        let date = |&starts_at: &Timestamp| PlannedDate {
+            starts_at,
+            sale: outline.sale_on(starts_at),
+            draw_secret: self.draw_secret(),
+        };
+        let publish = PublishDraft {
+            by: organiser.user,
+            draft: id,
+            expected_version: Some(seen.unwrap_or(draft.version)),
+            event: draft.event.is_none().then(|| outline.event.clone()),
+            venue,
+            seat_map_version: Some(layout.seat_map_version),
+            prices: prices_of(&layout, outline.prices.clone())?,
+            dates: outline.dates.iter().map(date).collect(),
+        };
+        let accessible = outline.accessible.map(|accessible| accessible.hours);
+        let (named, original) = (answers.named.as_ref(), outline.original);
+        let how = Scheduling { accessible, named, original, is_hot: outline.crowd.is_hot() };
+        let applied = self.schedule(request, Planned::Draft(publish), &layout, how).await?;
+        self.note_layout(venue, &applied.result);
+        if applied.result == Err(Refusal::NoSuchShowtime) {
+            // Somebody else has published it in the meantime.
+            return self.finish_published(organiser, id).await;
+        }
+        if applied.result == Err(Refusal::VenueTaken) {
+            return Err(self.venue_taken(venue, &outline.dates).await);
+        }
+        let done = applied.done(None, |outcome| match outcome {
+            Outcome::DraftPublished { showtimes } => Ok(showtimes),
+            other => Err(other),
+        })?;
+        for record in &done.value {
+            // The request ids follow from the showtime, so the steps are the same whoever takes them.
+            let request = step(RequestId(record.showtime.0.into()), "published");
+            self.set_up(request, record, &layout, accessible).await?;
+        }
+        Ok(done.map(|showtimes| showtimes.first().map_or(id, |first| first.showtime)))
+    }
+
+    /// A draft that no longer exists was published. Finishes the remaining steps for its event.
+    pub(super) async fn finish_published(
+        &self,
+        organiser: Organiser,
+        id: ShowtimeId,
+    ) -> Result<Done<ShowtimeId>, Fault> {
+        let find = async |id| match self
+            .cluster
+            .ask_directory(&DirectoryQuery::Showtime(id), Consistency::Linearizable)
+            .await?
+        {
+            DirectoryAnswer::Showtime(record) => Ok::<_, Fault>(record),
+            _ => Ok(None),
+        };
+        let record = match find(id).await? {
+            Some(record) => record,
+            // A hot one may have got another id.
+            None => find(self.cluster.succession(id).await?.1.ok_or_else(no_such_showtime)?)
+                .await?
+                .ok_or_else(no_such_showtime)?,
+        };
+        let id = record.showtime;
+        organiser.must_own(record.organisation)?;
+        let query = DirectoryQuery::Showtimes(record.event);
+        let DirectoryAnswer::Showtimes(mut left) =
+            self.cluster.ask_directory(&query, Consistency::Linearizable).await?
+        else {
+            return Err(Fault::internal("asking for showtimes gave something else"));
+        };
+        left.retain(|record| record.state == ShowtimeState::Provisioning);
+        for record in left {
+            let layout = self.mirror.layout(record.venue).await?;
+            let request = step(RequestId(record.showtime.0.into()), "finished");
+            let hours = self.cluster.scheduled_hours(record.showtime).await?;
+            self.set_up(request, &record, &layout, Some(hours)).await?;
+        }
+        Ok(Done { value: id, replayed: true, index: 0 })
+    }
+
+    /// Makes a draft for other dates from a draft or a showtime.
+    pub(crate) async fn copy_sale(
+        &self,
+        caller: Caller,
+        key: &IdempotencyKey,
+        id: ShowtimeId,
+        dates: Vec<Timestamp>,
+    ) -> Result<Done<ShowtimeId>, Fault> {
+        let (event, outline, first) = match self.own_draft(caller, id).await {
+            Err(fault) if fault.is_absence() => self.outline_of(caller, id).await?,
+            draft => {
+                let draft = draft?;
+                let first = draft.outline.dates.first().copied();
+                (draft.event, draft.outline, first)
+            }
+        };
+        let mut outline = self.in_its_zone(outline).await?;
+        let now = self.clock.now();
+        // An opening in the past is not copied.
+        if outline.sale.opens_at.is_some_and(|at| at <= now) {
+            (outline.sale.prequeue_at, outline.sale.opens_at, outline.sale.beacon) = (None, None, None);
+        }
+        outline.sale.closes_at = match (first, dates.first()) {
+            (Some(first), Some(&date)) => Outline { dates: vec![first], ..outline.clone() }.sale_on(date).closes_at,
+            _ => None,
+        };
+        outline.dates = dates;
+        self.begin_draft(caller, key, event, &outline).await
+    }
+
+    /// The outline from which a showtime could have been made, and when it begins.
+    async fn outline_of(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<(Option<EventId>, Outline, Option<Timestamp>), Fault> {
+        let (_, showtime) = self.own_showtime(caller, id).await?;
+        let (info, layout) = (&showtime.info, &showtime.layout);
+        let names = layout.map.categories.iter().map(|category| category.name.clone());
+        let hours = self.accessible_hours(&showtime).await?;
+        let (sale, prices) = (showtime.status().await?.view.sale.clone(), &showtime.particulars().prices);
+        let outline = Outline {
+            venue: Some(info.venue),
+            currency: prices.first().map(|price| price.currency),
+            prices: names.zip(prices.iter().copied()).collect(),
+            sale,
+            accessible: Some(AccessibleHours { hours }),
+            has_pace: true,
+            original: Some(id),
+            ..Outline::default()
+        };
+        Ok((Some(info.event), outline, Some(showtime.starts_at())))
+    }
+
+    /// The outline with the time zone of its venue, if that has one.
+    async fn in_its_zone(&self, mut outline: Outline) -> Result<Outline, Fault> {
+        if let Some(query) = outline.venue.map(DirectoryQuery::VenueDetails)
+            && let DirectoryAnswer::VenueDetails(Some(venue)) =
+                self.cluster.ask_directory(&query, Consistency::Linearizable).await?
+        {
+            outline.zone = venue.time_zone.or(outline.zone);
+        }
+        Ok(outline)
+    }
+
+    /// The layout of a draft's venue, if one is chosen.
+    pub(crate) async fn layout_of(&self, outline: &Outline) -> Result<Option<Arc<Layout>>, Fault> {
+        match outline.venue {
+            Some(venue) => self.mirror.layout(venue).await.map(Some),
+            None => Ok(None),
+        }
+    }
+}

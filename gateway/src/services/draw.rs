@@ -1,0 +1,68 @@
+//! The draw: who takes part, and how anybody can check it.
+
+use super::state::Desk;
+use crate::drand::Chain;
+use crate::common::fault::{Fault, no_such_showtime};
+use crate::cache::Showtime;
+use crate::tokens::Caller;
+use std::sync::Arc;
+use vestibule_api::bodies::draw::PublicDraw;
+use vestibule_engine::{DrawView, Entrants, Inclusion, ShardAnswer, ShardQuery, ShowtimeId, TicketId};
+
+/// The proof that a ticket takes part in a draw.
+pub(crate) struct Proof {
+    pub(crate) inclusion: Box<Inclusion>,
+    /// Its place in line, once it is drawn.
+    pub(crate) place: Option<u64>,
+}
+
+impl Desk {
+    /// The draw of a showtime.
+    pub(crate) async fn see_draw(&self, showtime: &Arc<Showtime>) -> Result<PublicDraw, Fault> {
+        let (id, group) = (showtime.id(), showtime.group());
+        let pick = |answer| if let ShardAnswer::Draw(draw) = answer { draw } else { None };
+        let found = self.cluster.find_in_shard(group, &ShardQuery::Draw(id), 0, pick).await?;
+        let (draw, _) = found.ok_or_else(no_such_showtime)?;
+        let entrants = match &draw.bundle {
+            Some(bundle) => Some(Entrants { count: bundle.entrants, merkle_root: bundle.merkle_root }),
+            None => self.cluster.entrants(id).await?,
+        };
+        // Neither of the two can change after somebody has joined, so the cached status is good enough.
+        let sale = &showtime.status().await?.view.sale;
+        let (plan, opens_at, lots_until) = (sale.beacon.clone(), sale.opens_at, sale.lots_until());
+        let times = self.cluster.draw_times(id).await?;
+        let DrawView { commitment, bundle } = draw;
+        Ok(PublicDraw { commitment, plan, opens_at, lots_until, times, entrants, bundle })
+    }
+
+    /// Returns the randomness for a draw, or a fault if it claims to be a round of drand and its signature is wrong.
+    pub(super) async fn checked_beacon(
+        &self,
+        showtime: ShowtimeId,
+        round: u64,
+        randomness: Vec<u8>,
+    ) -> Result<Vec<u8>, Fault> {
+        let status = self.mirror.showtime(showtime).await?.status().await?;
+        let plan = status.view.sale.beacon.as_ref().filter(|plan| plan.round == round);
+        let Some(chain) = plan.and_then(|plan| Chain::of(&plan.source)) else { return Ok(randomness) };
+        let (checked, randomness) = self.heavy.run(move || (chain.check(round, &randomness), randomness)).await?;
+        checked.map_err(|error| Fault::WrongBeacon(error.to_string()))?;
+        Ok(randomness)
+    }
+
+    /// The proof that a ticket of the caller takes part in the draw.
+    pub(crate) async fn see_proof(&self, caller: Caller, ticket: TicketId) -> Result<Proof, Fault> {
+        self.see_ticket(caller, ticket).await?;
+        let TicketId { showtime, number } = ticket;
+        let pick = |answer| if let ShardAnswer::Receipt(receipt) = answer { receipt } else { None };
+        let query = ShardQuery::Receipt { showtime, number };
+        if let Some((receipt, _)) = self.cluster.find_in_shard(showtime.group(), &query, 0, pick).await? {
+            let vestibule_engine::Receipt { number, subject_hash, leaf, proof, merkle_root, place } = *receipt;
+            let inclusion = Box::new(Inclusion { number, subject_hash, leaf, proof, merkle_root });
+            return Ok(Proof { inclusion, place: Some(place) });
+        }
+        let inclusion = self.cluster.inclusion(ticket).await?;
+        let inclusion = inclusion.ok_or(Fault::NoReceipt)?;
+        Ok(Proof { inclusion, place: None })
+    }
+}

@@ -1,0 +1,115 @@
+//! Organisers make, change and delete the events of their house.
+
+use super::done::{Conclude, Done};
+use super::state::Desk;
+use crate::common::fault::{Fault, no_such_event};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::typed::{check_line, check_lines, check_name};
+use crate::tokens::Caller;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    CreateEvent, DeleteEvent, DirectoryCommand, EventDetails, EventEntry, EventId, OrganisationId, Outcome,
+    UpdateEvent, UserId,
+};
+
+/// An event that the caller may change: a value exists only after the check.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct OwnEvent {
+    pub(super) id: EventId,
+    pub(super) house: OrganisationId,
+    pub(super) by: UserId,
+    /// Its version now.
+    pub(crate) version: u64,
+}
+
+/// Any part of an event. What is `None` stays as it is.
+pub(crate) struct EventChange {
+    pub(crate) title: Option<String>,
+    pub(crate) description: Option<String>,
+    pub(crate) category: Option<String>,
+    pub(crate) city: Option<String>,
+    pub(crate) performers: Option<Vec<String>>,
+}
+
+impl Desk {
+    /// Makes an event. Returns its id and its version.
+    pub(crate) async fn create_event(
+        &self,
+        caller: Caller,
+        key: &IdempotencyKey,
+        details: EventDetails,
+    ) -> Result<Done<(EventId, u64)>, Fault> {
+        let organiser = caller.organiser()?;
+        check_details(&details)?;
+        let (by, organisation) = (organiser.user, organiser.organisation()?);
+        let command = DirectoryCommand::CreateEvent(CreateEvent { by, organisation, details });
+        self.cluster.directory(key.request(&*self.ids, by), command).await?.done(None, |outcome| match outcome {
+            Outcome::EventStored { event, version } => Ok((event, version)),
+            other => Err(other),
+        })
+    }
+
+    /// An event of the caller's house.
+    pub(crate) async fn own_event(&self, caller: Caller, id: EventId) -> Result<OwnEvent, Fault> {
+        let organiser = caller.organiser()?;
+        let event = self.find_event(id, Consistency::Linearizable).await?.ok_or_else(no_such_event)?;
+        if let Err(fault) = organiser.must_own(event.organisation) {
+            // An event of another house that has only drafts must look as if it did not exist.
+            self.see_event(id, None).await?;
+            return Err(fault);
+        }
+        Ok(OwnEvent { id, house: event.organisation, by: organiser.user, version: event.version })
+    }
+
+    /// Changes an event, unless it has another version than is expected. Returns it as it is then.
+    pub(crate) async fn change_event(
+        &self,
+        OwnEvent { id, by, .. }: OwnEvent,
+        key: &IdempotencyKey,
+        expected_version: Option<u64>,
+        change: EventChange,
+    ) -> Result<Done<Box<EventEntry>>, Fault> {
+        let EventChange { title, description, category, city, performers } = change;
+        let texts = [title.as_ref(), description.as_ref(), category.as_ref(), city.as_ref()];
+        check_texts(texts, performers.as_deref().unwrap_or_default())?;
+        let update = UpdateEvent { by, event: id, expected_version, title, description, category, city, performers };
+        let applied =
+            self.cluster.directory(key.request(&*self.ids, by), DirectoryCommand::UpdateEvent(update)).await?;
+        let done = applied.done(None, |_| Ok(()))?;
+        self.playbill.forget(id);
+        let event = self.find_event(id, Consistency::Linearizable).await?.ok_or_else(no_such_event)?;
+        Ok(done.map(|()| event))
+    }
+
+    /// Deletes an event that has no showtimes, unless it has another version than is expected.
+    pub(crate) async fn delete_event(
+        &self,
+        event @ OwnEvent { id, by, .. }: OwnEvent,
+        key: &IdempotencyKey,
+        expected_version: Option<u64>,
+    ) -> Result<Done<()>, Fault> {
+        let picture = self.picture_name(id).await?;
+        let command = DirectoryCommand::DeleteEvent(DeleteEvent { by, event: id, expected_version });
+        let done = self.cluster.directory(key.request(&*self.ids, by), command).await?.done(None, |_| Ok(()))?;
+        if let Some(name) = picture {
+            self.store_picture(event, name.group, &key.step("picture"), None).await?;
+        }
+        Ok(done)
+    }
+}
+
+/// Refuses text that cannot be displayed.
+pub(super) fn check_details(details: &EventDetails) -> Result<(), Fault> {
+    let EventDetails { title, description, category, city, performers } = details;
+    check_texts([title, description, category, city].map(Some), performers)
+}
+
+/// The same for title, description, category and city, as far as they are given.
+fn check_texts(texts: [Option<&String>; 4], performers: &[String]) -> Result<(), Fault> {
+    let [title, description, category, city] = texts.map(|text| text.map_or("", String::as_str));
+    check_name("title", title)?;
+    check_lines("description", description)?;
+    check_line("category", category)?;
+    check_line("city", city)?;
+    performers.iter().try_for_each(|performer| check_name("performers", performer))
+}

@@ -1,0 +1,331 @@
+//! The books of a house: all money that moved in a span of days, what is still owed, and a provider's payouts beside them.
+
+use super::paying_back::{OFFSET, Repayment};
+use super::state::Desk;
+use super::venues::time_zone;
+use crate::common::fault::{Fault, out_of_bounds};
+use crate::common::spreadsheet::{Cell, Table, export_text, headers};
+use crate::common::typed::order_number;
+use crate::common::zones;
+use crate::tokens::Caller;
+use bytes::Bytes;
+use futures::stream::{self, StreamExt, TryStreamExt};
+use jiff::civil::Date;
+use std::collections::{BTreeMap, BTreeSet};
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    Currency, GroupId, LedgerFilter, LedgerLine, Millis, Money, MoneyFilter, OrderId, OrderState, OrganisationId,
+    ShowtimeId, Timestamp, TransactionKind,
+};
+use vestibule_payments::bank::payout::{self, Comparison, Row, Verdict};
+use vestibule_web::Language;
+
+/// The most lines of one ledger, and the most orders that owe money.
+const LINES_MAX: usize = 200_000;
+/// How many groups and showtimes are asked at once.
+const AT_ONCE: usize = 8;
+/// The most showtimes that a ledger names by their titles. Others have their ids.
+const TITLES_MAX: usize = 500;
+/// How far before and after the days of a payout list the ledger is searched.
+const PAYOUT_MARGIN: Millis = Millis(45 * 24 * 60 * 60 * 1_000);
+
+/// Which part of the books is wanted.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Span {
+    /// The first day. Without one: that of the last day's month.
+    pub(crate) from: Option<Date>,
+    /// The last day. Without one: today.
+    pub(crate) to: Option<Date>,
+    /// Without one: that of the house's first venue.
+    pub(crate) zone: Option<String>,
+    /// Only this way.
+    pub(crate) way: Option<String>,
+}
+
+/// Money of one way and currency, in minor units.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) struct WaySums {
+    pub(crate) paid: i64,
+    /// Less those that bounced.
+    pub(crate) refunded: i64,
+    /// By disputes and by refunds made elsewhere. The reports of shows do not have these.
+    pub(crate) withdrawn: i64,
+}
+
+pub(crate) struct Ledger {
+    pub(crate) from: Date,
+    pub(crate) to: Date,
+    pub(crate) zone: String,
+    /// The oldest first.
+    pub(crate) lines: Vec<LedgerLine>,
+    pub(crate) titles: BTreeMap<ShowtimeId, String>,
+}
+
+/// An order that owes money.
+pub(crate) struct Owing {
+    pub(crate) order: OrderId,
+    pub(crate) email: String,
+    pub(crate) amount: Money,
+    pub(crate) repayment: Repayment,
+    /// Whether it is a part payment of an order that waits for the rest.
+    pub(crate) is_part: bool,
+}
+
+/// A payout list beside the ledger.
+pub(crate) struct Payout {
+    rows: Vec<Row>,
+    ledger: Vec<LedgerLine>,
+    comparison: Comparison,
+}
+
+/// The way of a line. Payments from before groups kept transactions have none, and were made by card.
+pub(crate) fn way_of(line: &LedgerLine) -> &str {
+    if line.way.is_empty() { "card" } else { &line.way }
+}
+
+/// What a line is, as the API and the texts call it.
+pub(crate) fn kind_of(line: &LedgerLine) -> &'static str {
+    match (line.kind, line.amount.amount > 0) {
+        (TransactionKind::Payment, _) => "payment",
+        (TransactionKind::Refund, false) => "refund",
+        (TransactionKind::OutsideRefund, true) if line.way == OFFSET => "offset",
+        (TransactionKind::Refund | TransactionKind::OutsideRefund, true) => "bounce",
+        (TransactionKind::OutsideRefund, false) => "outsideRefund",
+        (TransactionKind::Dispute, false) => "dispute",
+        (TransactionKind::Dispute, true) => "disputeWon",
+    }
+}
+
+/// What the house or the provider calls a line.
+pub(crate) fn reference_of(line: &LedgerLine) -> &str {
+    match &*line.way {
+        vestibule_engine::BY_TRANSFER | "cash" => &line.memo,
+        _ if line.charge.is_empty() => &line.reference,
+        _ => &line.charge,
+    }
+}
+
+impl WaySums {
+    fn add(&mut self, line: &LedgerLine) {
+        let amount = line.amount.amount;
+        match line.kind {
+            TransactionKind::Payment => self.paid = self.paid.saturating_add(amount),
+            TransactionKind::Refund => self.refunded = self.refunded.saturating_sub(amount),
+            TransactionKind::Dispute | TransactionKind::OutsideRefund => {
+                self.withdrawn = self.withdrawn.saturating_sub(amount)
+            }
+        }
+    }
+
+    /// Paid, refunded, withdrawn, and what is left.
+    pub(crate) fn money(self, currency: Currency) -> [Money; 4] {
+        let net = self.paid.saturating_sub(self.refunded).saturating_sub(self.withdrawn);
+        [self.paid, self.refunded, self.withdrawn, net].map(|amount| Money { amount, currency })
+    }
+}
+
+impl Ledger {
+    /// The sums of each way, and with `None` of all of them.
+    pub(crate) fn sums(&self) -> BTreeMap<(Currency, Option<&str>), WaySums> {
+        let mut sums = BTreeMap::<_, WaySums>::new();
+        for line in &self.lines {
+            for way in [None, Some(way_of(line))] {
+                sums.entry((line.amount.currency, way)).or_default().add(line);
+            }
+        }
+        sums
+    }
+
+    /// As a table for a file, in the words of the page.
+    pub(crate) fn table(&self, language: Language) -> Table {
+        let (zone, mut words) = (zones::named(Some(&self.zone)), BTreeMap::new());
+        let rows = self.lines.iter().map(|line| {
+            let (local, kind) = (zones::local(line.at, &zone).unwrap_or_default(), kind_of(line));
+            let mut sums = WaySums::default();
+            sums.add(line);
+            let title = self.titles.get(&line.showtime).cloned().unwrap_or_else(|| line.showtime.to_string());
+            let texts = [
+                local.strftime("%H:%M:%S").to_string(),
+                way_of(line).to_owned(),
+                words.entry(kind).or_insert_with(|| export_text("ledger", &format!("kind-{kind}"), language)).clone(),
+            ];
+            let ids = [
+                line.amount.currency.to_string(),
+                order_number(line.order),
+                title,
+                reference_of(line).to_owned(),
+                line.id.to_string(),
+            ];
+            let cells = std::iter::once(Cell::Day(local.date())).chain(texts.map(Cell::Text));
+            cells.chain(sums.money(line.amount.currency).map(Cell::Money)).chain(ids.map(Cell::Text)).collect()
+        });
+        let columns = "day time method kind paid refunded withdrawn net currency order show reference id";
+        let mut heads = headers("ledger", columns, language);
+        heads[1] += &format!(" ({})", self.zone);
+        Table { rows: rows.collect(), heads, language }
+    }
+}
+
+impl Desk {
+    /// The time zone of a house's first venue.
+    pub(crate) async fn zone_of(&self, house: OrganisationId) -> Result<Option<String>, Fault> {
+        Ok(self.cluster.venues(house).await?.into_iter().find_map(|venue| venue.time_zone))
+    }
+
+    /// The currency of a house's first show.
+    pub(crate) async fn currency_of(&self, house: OrganisationId) -> Result<Option<Currency>, Fault> {
+        let Some(&event) = self.see_events_of(house, None, 1).await?.0.first() else { return Ok(None) };
+        Ok(self.on_the_bill(event).await?.showtimes.iter().find_map(|it| it.prices.first()).map(|price| price.currency))
+    }
+
+    pub(crate) async fn see_ledger(&self, caller: Caller, span: &Span) -> Result<Ledger, Fault> {
+        let house = caller.organiser()?.organisation()?;
+        let name = match &span.zone {
+            Some(name) => time_zone(name)?,
+            None => self.zone_of(house).await?.unwrap_or_else(|| "UTC".to_owned()),
+        };
+        let zone = zones::named(Some(&name));
+        let to = span.to.unwrap_or_else(|| zones::day(self.clock.now(), &zone));
+        let from = span.from.unwrap_or(to.first_of_month());
+        if from > to {
+            return Err(out_of_bounds("from", "it is after the last day"));
+        }
+        let begin = |day: Date| zones::instant(day.at(0, 0, 0, 0), &zone);
+        let until =
+            to.tomorrow().ok().and_then(begin).unwrap_or(Timestamp(if to.year() < 1971 { 0 } else { u64::MAX }));
+        let mut lines = self.ledger_lines(house, begin(from).unwrap_or_default(), until).await?;
+        lines.retain(|line| span.way.as_deref().is_none_or(|way| way == way_of(line)));
+        let showtimes: BTreeSet<ShowtimeId> = lines.iter().map(|line| line.showtime).collect();
+        let titles = stream::iter(showtimes).take(TITLES_MAX).map(|id| self.title_of(id)).buffered(AT_ONCE);
+        let titles = titles.filter_map(std::future::ready).collect().await;
+        Ok(Ledger { from, to, zone: name, lines, titles })
+    }
+
+    async fn title_of(&self, id: ShowtimeId) -> Option<(ShowtimeId, String)> {
+        let showtime = self.mirror.showtime(id).await.ok()?;
+        let bill = self.on_the_bill(showtime.info.event).await.ok()?;
+        let starts = zones::local(showtime.starts_at(), &zones::named(bill.zone(showtime.info.venue)))?;
+        Some((id, format!("{}, {}", bill.event.details.title, starts.strftime("%Y-%m-%d %H:%M"))))
+    }
+
+    /// The lines of all groups, the oldest first. Books with a gap would mislead, so a group that is silent fails them.
+    async fn ledger_lines(
+        &self,
+        house: OrganisationId,
+        from: Timestamp,
+        until: Timestamp,
+    ) -> Result<Vec<LedgerLine>, Fault> {
+        let of_group = async |group| {
+            let (mut filter, mut lines) = (LedgerFilter { organisation: house, from, until, before: None }, Vec::new());
+            loop {
+                let (page, next) = self.cluster.ledger(GroupId(group), filter).await?;
+                lines.extend(page);
+                filter.before = next;
+                if next.is_none() || lines.len() > LINES_MAX {
+                    return Ok::<_, Fault>(lines);
+                }
+            }
+        };
+        let mut groups = stream::iter(1..=self.mirror.group_count().await?).map(of_group).buffered(AT_ONCE);
+        let mut lines = Vec::new();
+        while let Some(more) = groups.try_next().await? {
+            lines.extend(more);
+            if lines.len() > LINES_MAX {
+                return Err(out_of_bounds(
+                    "from",
+                    format!("these days have more than {LINES_MAX} lines: choose fewer"),
+                ));
+            }
+        }
+        // Such a refund moves no money: what was taken back before counts as refunded from now on.
+        let counterpart = |line: &LedgerLine| {
+            let amount = Money { amount: -line.amount.amount, ..line.amount };
+            LedgerLine { kind: TransactionKind::OutsideRefund, amount, ..line.clone() }
+        };
+        lines.extend(lines.iter().filter(|line| line.way == OFFSET).map(counterpart).collect::<Vec<_>>());
+        lines.sort_by_key(|line| (line.at, line.order));
+        Ok(lines)
+    }
+
+    /// The orders of the caller's house that owe money now.
+    pub(crate) async fn see_owing(&self, caller: Caller) -> Result<Vec<Owing>, Fault> {
+        let (house, mut all) = (caller.organiser()?.organisation()?, Vec::new());
+        let groups = stream::iter(1..=self.mirror.group_count().await?);
+        let mut groups = groups.map(|group| self.owing_in(GroupId(group), house)).buffered(AT_ONCE);
+        while let Some(more) = groups.next().await {
+            all.extend(more?);
+            if all.len() > LINES_MAX {
+                return Err(Fault::TooManyOrders);
+            }
+        }
+        Ok(all)
+    }
+
+    async fn owing_in(&self, group: GroupId, house: OrganisationId) -> Result<Vec<Owing>, Fault> {
+        let mut all = Vec::new();
+        let mut filter = MoneyFilter { owed_by: Some(house), ..MoneyFilter::default() };
+        loop {
+            let page = self.cluster.money_due(group, filter, Consistency::Linearizable).await?;
+            for view in page.orders {
+                // A node of an older version gives the orders of all houses.
+                let (Some(due), true) = (view.refund, self.house_of(&view).await? == house) else { continue };
+                let Some(repayment) = self.repayment_of(house, &view) else { continue };
+                let is_own = due.amount.currency == view.order.total.currency;
+                let is_part = is_own && view.dealings.awaits_transfer && view.order.state == OrderState::PendingPayment;
+                let amount = if is_own { view.order.refund_due } else { due.amount };
+                all.push(Owing { order: view.order.order, email: view.order.email, amount, repayment, is_part });
+            }
+            if all.len() > LINES_MAX {
+                return Err(Fault::TooManyOrders);
+            }
+            filter.after = page.next;
+            if page.next.is_none() {
+                break;
+            }
+        }
+        Ok(all)
+    }
+
+    /// Compares a provider's payout list with the ledger. Changes nothing.
+    pub(crate) async fn compare_payout(&self, caller: Caller, file: Bytes) -> Result<Payout, Fault> {
+        let house = caller.organiser()?.organisation()?;
+        let rows = self.file_work.run(move || payout::read(&file)).await?.map_err(Fault::BadFile)?;
+        let days = || rows.iter().filter_map(|row| zones::instant(row.day?.at(0, 0, 0, 0), &zones::named(None)));
+        let from = days().min().map_or(Timestamp(0), |first| Timestamp(first.0.saturating_sub(PAYOUT_MARGIN.0)));
+        let until = days().max().map_or(Timestamp(u64::MAX), |last| last + PAYOUT_MARGIN);
+        let ledger = self.ledger_lines(house, from, until).await?;
+        self.file_work.run(move || Payout { comparison: payout::compare(&rows, &ledger), rows, ledger }).await
+    }
+}
+
+impl Payout {
+    /// Each row with what was found of it, as the API and the texts call that, and with its line of the ledger.
+    pub(crate) fn compared(&self) -> impl Iterator<Item = (&Row, &'static str, Option<&LedgerLine>)> {
+        self.rows.iter().zip(&self.comparison.verdicts).map(|(row, verdict)| match *verdict {
+            Verdict::Same(at) => (row, "same", self.ledger.get(at)),
+            Verdict::Differs(at) => (row, "differs", self.ledger.get(at)),
+            Verdict::Unknown => (row, "unknown", None),
+            Verdict::OfAccount => (row, "account", None),
+        })
+    }
+
+    /// The lines of the ledger that the list lacks.
+    pub(crate) fn missing(&self) -> impl Iterator<Item = &LedgerLine> {
+        self.comparison.missing.iter().filter_map(|&at| self.ledger.get(at))
+    }
+
+    /// Gross, fees and net of the whole list, for each currency.
+    pub(crate) fn sums(&self) -> Vec<[Money; 3]> {
+        let mut sums = BTreeMap::<Currency, (i64, i64)>::new();
+        for Row { gross, fee, .. } in self.rows.iter().filter(|row| !row.is_of_account || row.fee.amount != 0) {
+            let sum = &mut sums.entry(gross.currency).or_default().0;
+            *sum = sum.saturating_add(gross.amount);
+            let sum = &mut sums.entry(fee.currency).or_default().1;
+            *sum = sum.saturating_add(fee.amount);
+        }
+        let money = |(currency, (gross, fee)): (_, (i64, i64))| {
+            [gross, fee, gross.saturating_sub(fee)].map(|amount| Money { amount, currency })
+        };
+        sums.into_iter().map(money).collect()
+    }
+}

@@ -1,0 +1,17 @@
+//! The keys that sign the codes of passes.
+
+use super::state::Desk;
+use crate::common::fault::Fault;
+use vestibule_engine::PassKey;
+use vestibule_notifications::passes::{PassKeys, stored_pass_keys};
+
+impl Desk {
+    /// The pass keys. If the cluster has none yet, this makes them.
+    pub(crate) async fn pass_keys(&self) -> Result<PassKeys, Fault> {
+        Ok(PassKeys::new(&self.stored_pass_keys().await?)?)
+    }
+
+    pub(super) async fn stored_pass_keys(&self) -> Result<Vec<PassKey>, Fault> {
+        Ok(stored_pass_keys(&self.cluster, &*self.ids, self.clock.now()).await?)
+    }
+}

@@ -1,0 +1,122 @@
+//! Refunds by the organiser, with or without taking places back.
+
+use super::done::{Conclude, Done};
+use super::holds::{SeatRequest, seat_ids};
+use super::orders::{OrderHere, ordered};
+use super::state::Desk;
+use crate::common::fault::Fault;
+use crate::common::idempotency::IdempotencyKey;
+use crate::cache::Layout;
+use crate::tokens::Caller;
+use vestibule_engine::{
+    Money, OrderId, OrderPart, OrderView, Places, RefundOrder, RefundPart, Refusal, SeatChoice, ShardCommand,
+};
+
+/// What a refund is for, with seats and areas by name.
+#[derive(Debug, Clone)]
+pub(crate) enum Part {
+    /// For the whole order.
+    Whole,
+    /// These seats, by name.
+    Seats(Vec<String>),
+    /// This many places of an area.
+    Area { area: String, quantity: u32 },
+    /// An amount that is not for particular places.
+    Amount(Money),
+}
+
+impl Part {
+    fn of_order(self, layout: &Layout) -> Result<OrderPart, Fault> {
+        Ok(match self {
+            Self::Whole => OrderPart::Whole,
+            Self::Seats(labels) => OrderPart::Seats(seat_ids(&labels, layout)?),
+            Self::Area { area, quantity } => match (SeatRequest::Area { area, quantity }).choice(layout)? {
+                SeatChoice::Area { area, quantity } => OrderPart::Area { area, quantity },
+                other => return Err(Fault::internal(format!("places of an area are {other:?}"))),
+            },
+            Self::Amount(amount) => OrderPart::Amount(amount),
+        })
+    }
+}
+
+/// What a refund would do.
+pub(crate) struct RefundPreview {
+    pub(crate) here: OrderHere,
+    /// The places that it is for.
+    pub(crate) places: Places,
+    pub(crate) amount: Money,
+}
+
+/// The amount of an order that can still be refunded.
+pub(crate) fn left(order: &OrderView) -> Money {
+    Money { amount: order.captured.amount - order.refund_due.amount - order.refunded.amount, ..order.captured }
+}
+
+impl Desk {
+    /// What [`refund_order`](Self::refund_order) would do for these parts, one after the other. Changes nothing.
+    pub(crate) async fn preview_refund(
+        &self,
+        caller: Caller,
+        id: OrderId,
+        parts: &[Part],
+        keeps_places: bool,
+        reason: &str,
+    ) -> Result<RefundPreview, Fault> {
+        let (here, _) = self.see_bought(caller, id).await?;
+        let layout = &here.showtime.layout;
+        let (mut places, mut sum) = (Places::default(), 0_i64);
+        for part in parts {
+            let part = part.clone().of_order(layout)?;
+            match &part {
+                OrderPart::Whole => places = here.order.places.clone(),
+                OrderPart::Seats(seats) => places.seats = seats.clone().into(),
+                OrderPart::Area { area, quantity } => places.areas.push((*area, *quantity)),
+                OrderPart::Amount(_) => {}
+            }
+            let ask = RefundPart { order: id, part, keeps_places, reason: reason.to_owned() };
+            let amount = self.cluster.refund_of(ask).await?.map_err(|refusal| refused(refusal, layout, false))?;
+            sum = sum.saturating_add(amount.amount);
+        }
+        let left = left(&here.order);
+        Ok(RefundPreview { places, amount: Money { amount: sum.min(left.amount), ..left }, here })
+    }
+
+    /// Refunds a part of an order. The places that it is for go back on sale, unless the buyer keeps them.
+    pub(crate) async fn refund_order(
+        &self,
+        caller: Caller,
+        id: OrderId,
+        part: Part,
+        keeps_places: bool,
+        reason: String,
+        key: &IdempotencyKey,
+    ) -> Result<Done<OrderHere>, Fault> {
+        let organiser = caller.organiser()?;
+        let OrderHere { showtime, name, .. } = self.see_bought(caller, id).await?.0;
+        // Prefers the older command, which works while the cluster is being upgraded.
+        let command = match part.of_order(&showtime.layout)? {
+            OrderPart::Whole if !keeps_places => {
+                ShardCommand::RefundOrder(RefundOrder { order: id, seats: None, reason })
+            }
+            OrderPart::Seats(seats) if !keeps_places => {
+                ShardCommand::RefundOrder(RefundOrder { order: id, seats: Some(seats), reason })
+            }
+            part => ShardCommand::RefundPart(RefundPart { order: id, part, keeps_places, reason }),
+        };
+        let applied = self.cluster.shard(id.group(), key.request(&*self.ids, organiser.user), command).await?;
+        if let Err(refusal) = &applied.result {
+            return Err(refused(refusal.clone(), &showtime.layout, applied.replayed));
+        }
+        let done = applied.done(Some(&showtime.layout), ordered)?;
+        self.refund_soon(&done.value);
+        Ok(done.map(|order| OrderHere { order, name, showtime }))
+    }
+}
+
+fn refused(refusal: Refusal, layout: &Layout, replayed: bool) -> Fault {
+    match refusal {
+        // The names were found in the layout, so it is the order that does not have them.
+        Refusal::NoSuchSeat(_) | Refusal::NoSuchArea(_) => Fault::NotInOrder { replayed },
+        refusal => Fault::refused(refusal, Some(&layout.index), replayed),
+    }
+}

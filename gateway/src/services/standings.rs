@@ -1,0 +1,70 @@
+//! The cache of what buyers have in showtimes.
+
+use crate::cache::Status;
+use lru::LruCache;
+use parking_lot::Mutex;
+use std::num::NonZeroUsize;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::Instant;
+use vestibule_engine::{HoldView, OrderView, QueueState, ShowtimeId, TicketState, TicketView, Timestamp, UserId};
+
+/// How many buyers are cached: each takes some hundred bytes.
+const REMEMBERED_MAX: usize = 100_000;
+
+/// A place may have been given up on another device. It may take this long until that shows here.
+const WAITING_AGE_MAX: Duration = Duration::from_secs(60);
+
+/// The same for somebody without a place.
+const OUTSIDE_AGE_MAX: Duration = Duration::from_secs(3);
+
+/// What somebody has in a showtime.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Standing {
+    /// The newest ticket.
+    pub(crate) ticket: Option<TicketView>,
+    /// Live holds, in order.
+    pub(crate) holds: Vec<HoldView>,
+    /// Orders, in order.
+    pub(crate) orders: Vec<OrderView>,
+    /// The number of seats and places held and bought.
+    pub(crate) taken: u32,
+}
+
+/// The cached standings.
+pub(super) struct Standings(pub(super) Mutex<LruCache<(ShowtimeId, UserId), CachedStanding>>);
+
+#[derive(Clone)]
+pub(super) struct CachedStanding {
+    pub(super) standing: Arc<Standing>,
+    /// The log index that it reflects.
+    pub(super) index: u64,
+    pub(super) read_at: Instant,
+    pub(super) at: Timestamp,
+}
+
+impl Default for Standings {
+    fn default() -> Self {
+        Self(Mutex::new(LruCache::new(NonZeroUsize::new(REMEMBERED_MAX).unwrap_or(NonZeroUsize::MIN))))
+    }
+}
+
+impl CachedStanding {
+    /// Whether nothing can have changed since, except by the owner through another gateway.
+    pub(super) fn is_still_so(&self, status: &Status) -> bool {
+        let age = self.read_at.elapsed();
+        if !self.standing.holds.is_empty() {
+            return false;
+        }
+        let Some(ticket) = &self.standing.ticket else { return age < OUTSIDE_AGE_MAX };
+        let waits = match ticket.state {
+            TicketState::Prequeue => matches!(status.view.state, QueueState::Scheduled | QueueState::Prequeue),
+            TicketState::Waiting => {
+                status.view.state != QueueState::Prequeue
+                    && ticket.place.is_some_and(|place| status.view.cursor < place)
+            }
+            _ => false,
+        };
+        waits && age < WAITING_AGE_MAX
+    }
+}

@@ -1,0 +1,161 @@
+//! Reads seating plans and seat lists, and makes venues from them.
+
+use super::done::{Conclude, Done};
+use super::state::Desk;
+use crate::common::fault::{Fault, unexpected};
+use crate::common::idempotency::{IdempotencyKey, step};
+use crate::common::typed::{check_line, check_name};
+use crate::tokens::Caller;
+use jiff::tz::TimeZoneDatabase;
+use serde::Deserialize;
+use serde_json::Error;
+use serde_json::value::RawValue;
+use std::borrow::Cow;
+use std::sync::Arc;
+use vestibule_engine::plan::{self, Answers, ExtraArea, PlanProblems, Question};
+use vestibule_engine::{CreateVenue, DescribeVenue, DirectoryCommand, Outcome, SeatMap, VenueDetails, VenueId};
+use vestibule_seatlist::CategoryPrice;
+
+/// What could be read from a file.
+#[derive(Default)]
+pub(crate) struct VenueFile {
+    pub(crate) map: Option<SeatMap>,
+    pub(crate) prices: Vec<CategoryPrice>,
+    /// If there are any, no venue can be made.
+    pub(crate) problems: PlanProblems,
+    pub(crate) warnings: PlanProblems,
+    pub(crate) questions: Vec<Question>,
+    /// The seating plan in the file, or the one made from a seat list.
+    pub(crate) plan: Option<Box<RawValue>>,
+}
+
+/// The text of a body in any Unicode encoding. A plan that was pasted into it may bring a second byte order mark.
+pub(crate) fn text_of(body: &[u8]) -> Result<Cow<'_, str>, Fault> {
+    let text =
+        plan::json_text(body).ok_or_else(|| Fault::Malformed("the body is neither UTF-8 nor UTF-16".to_owned()))?;
+    Ok(if text.contains("\u{feff}{") { Cow::Owned(text.replace("\u{feff}{", "{")) } else { text })
+}
+
+/// Reads a seating plan, or a seat list from a box office. Large files take seconds.
+pub(crate) fn understand(file: &[u8], is_csv: bool, answers: &Answers) -> Result<VenueFile, Fault> {
+    let text = if is_csv || vestibule_seatlist::is_workbook(file) { None } else { text_of(file).ok() };
+    let read = match text.filter(|text| text.trim_start().starts_with(['{', '['])) {
+        Some(text) => of_plan(&text, answers),
+        None => of_list(file, answers),
+    };
+    read.map_err(Fault::internal)
+}
+
+/// A plan alone, or the body of `POST /venues` with one.
+fn of_plan(text: &str, answers: &Answers) -> Result<VenueFile, Error> {
+    #[derive(Deserialize)]
+    struct Venue<'a> {
+        #[serde(borrow)]
+        plan: &'a RawValue,
+        #[serde(borrow, default)]
+        areas: Option<&'a RawValue>,
+    }
+    let venue = serde_json::from_str::<Venue<'_>>(text).ok();
+    let (plan, areas) = venue.map_or((text, None), |venue| (venue.plan.get(), venue.areas));
+    let areas = areas.map_or(Ok(Vec::new()), |areas| serde_json::from_str::<Vec<ExtraArea>>(areas.get()));
+    let areas = match areas {
+        Ok(areas) => areas,
+        Err(error) => {
+            let mut problems = PlanProblems::default();
+            problems.push("areas".into(), "areas".into(), error.to_string());
+            return Ok(VenueFile { problems, ..VenueFile::default() });
+        }
+    };
+    // Even a plan with errors can be drawn, as long as it is JSON.
+    let raw = RawValue::from_string(plan.to_owned()).ok();
+    Ok(match plan::read_answered(plan.as_bytes(), &areas, answers) {
+        Ok(read) => {
+            let plan = read.decided(plan).map(RawValue::from_string).transpose()?.or(raw);
+            VenueFile {
+                map: Some(read.map),
+                warnings: read.warnings,
+                questions: read.questions,
+                plan,
+                ..VenueFile::default()
+            }
+        }
+        Err(problems) => VenueFile { problems, plan: raw, ..VenueFile::default() },
+    })
+}
+
+fn of_list(file: &[u8], answers: &Answers) -> Result<VenueFile, Error> {
+    let list = vestibule_seatlist::read_answered(file, answers);
+    let (map, problems) = match plan::read(list.plan.as_bytes(), &[]) {
+        Ok(read) => (Some(read.map), list.problems),
+        // Errors in the list explain more than errors in the plan that was made from it.
+        Err(problems) if list.problems.is_empty() => (None, problems),
+        Err(_) => (None, list.problems),
+    };
+    let plan = Some(RawValue::from_string(list.plan)?);
+    Ok(VenueFile { map, prices: list.prices, problems, warnings: list.warnings, questions: list.questions, plan })
+}
+
+/// The details of a new venue.
+pub(crate) struct NewVenue {
+    pub(crate) name: String,
+    pub(crate) city: String,
+    pub(crate) country: String,
+    /// The IANA name of its time zone.
+    pub(crate) time_zone: Option<String>,
+}
+
+impl NewVenue {
+    /// Refuses text that cannot be displayed. Replaces the time zone by its spelling in the IANA database.
+    pub(crate) fn check(&mut self) -> Result<(), Fault> {
+        check_name("name", &self.name)?;
+        check_line("city", &self.city)?;
+        check_line("country", &self.country)?;
+        self.time_zone = self.time_zone.as_deref().map(time_zone).transpose()?;
+        Ok(())
+    }
+}
+
+/// The time zone of this name, as the IANA database spells it.
+pub(super) fn time_zone(name: &str) -> Result<String, Fault> {
+    // Uses the zones built into the program: those of the machine may be missing, or differ between gateways.
+    let zone = TimeZoneDatabase::bundled().get(name).ok();
+    let unknown = || Fault::UnknownTimeZone { name: name.chars().take(64).collect() };
+    zone.as_ref().and_then(|zone| zone.iana_name()).map(str::to_owned).ok_or_else(unknown)
+}
+
+impl Desk {
+    /// Makes a venue whose details were checked. Returns its id and the version of its layout.
+    ///
+    /// A venue and its time zone take two commands. The request id of each follows from that of the call, so repeating
+    /// the call finishes both.
+    pub(crate) async fn make_venue(
+        &self,
+        caller: Caller,
+        key: &IdempotencyKey,
+        new: NewVenue,
+        map: Arc<SeatMap>,
+    ) -> Result<Done<(VenueId, u32)>, Fault> {
+        let organiser = caller.organiser()?;
+        let (by, organisation) = (organiser.user, organiser.organisation()?);
+        let NewVenue { name, city, country, time_zone } = new;
+        let request = key.request(&*self.ids, by);
+        let create = DirectoryCommand::CreateVenue(CreateVenue { by, organisation, name, city, country, map });
+        let done = self.cluster.directory(request, create).await?.done(None, |outcome| match outcome {
+            Outcome::VenueCreated { venue, version } => Ok((venue, version)),
+            other => Err(other),
+        })?;
+        if let Some(time_zone) = time_zone {
+            let describe = DirectoryCommand::DescribeVenue(DescribeVenue { by, venue: done.value.0, time_zone });
+            match self.cluster.directory(step(request, "time zone"), describe).await?.outcome()? {
+                Outcome::Done => {}
+                other => return Err(unexpected(&other)),
+            }
+        }
+        Ok(done)
+    }
+
+    /// The venues of the caller's house.
+    pub(crate) async fn own_venues(&self, caller: Caller) -> Result<Vec<VenueDetails>, Fault> {
+        Ok(self.cluster.venues(caller.organiser()?.organisation()?).await?)
+    }
+}
