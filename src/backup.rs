@@ -90,7 +90,7 @@ pub(crate) async fn restore(args: RestoreArgs) -> anyhow::Result<ExitCode> {
     };
     backup::restore(open(from)?, &verified, &config, seams).await.with_context(|| format!("{}", from.display()))?;
     drop(directory);
-    crate::people::leave_erasures(args.erasures.as_deref(), &draft)?;
+    crate::identity::leave_erasures(args.erasures.as_deref(), &draft)?;
     // The rename replaces an empty directory.
     std::fs::rename(&draft, data).with_context(|| format!("cannot rename it to {}", data.display()))?;
     sync_parent(data)?;

@@ -1,6 +1,6 @@
 //! The command line.
 
-use crate::crowd::CrowdArgs;
+use crate::limits::CrowdArgs;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -82,7 +82,7 @@ pub(crate) enum Command {
 #[derive(Debug, Clone, Args)]
 pub(crate) struct DemoArgs {
     #[command(flatten)]
-    pub(crate) sign_in: crate::people::SignInArgs,
+    pub(crate) sign_in: crate::identity::SignInArgs,
     /// Number of nodes.
     #[arg(long, env = "VESTIBULE_NODES_COUNT", default_value_t = 3, value_parser = clap::value_parser!(u64).range(1..=9))]
     pub(crate) nodes: u64,
@@ -274,7 +274,7 @@ pub(crate) struct GatewayArgs {
     #[command(flatten)]
     pub(crate) hosts: crate::relay::WebhookHosts,
     #[command(flatten)]
-    pub(crate) sign_in: crate::people::SignInArgs,
+    pub(crate) sign_in: crate::identity::SignInArgs,
 }
 
 /// How a gateway proves to nodes that it may change the cluster.
@@ -479,9 +479,9 @@ pub(crate) enum CtlCommand {
     /// Takes a backup of the whole cluster while it runs, and verifies it.
     Backup(BackupArgs),
     /// Replaces the keys that sign tokens. It needs the certificate of an operator.
-    RotateKeys(crate::people::RotateArgs),
+    RotateKeys(crate::identity::RotateArgs),
     /// Lists who was erased in the last 400 days, as words that name nobody. Keep them apart from the backups.
-    Erasures(crate::people::ErasuresArgs),
+    Erasures(crate::identity::ErasuresArgs),
     /// Reads a whole backup, and checks everything in it.
     VerifyBackup {
         /// The backup.

@@ -1,9 +1,9 @@
 //! `vestibule demo`: a cluster, a gateway and a relay in this process, with a showtime on sale.
 
 use crate::cli::{DemoArgs, Nodes, SecurityArgs};
-use crate::dressing::dress;
+use crate::demo_details::dress;
 use crate::node::{self, Running};
-use crate::programme::put_beside;
+use crate::demo_shows::put_beside;
 use crate::sale::{OnSale, put_on_sale};
 use crate::security::Security;
 use crate::{asked_to_stop, gateway, open_files, payments, relay, security};

@@ -1,7 +1,7 @@
 //! `vestibule gateway`: the HTTP edge of a cluster.
 
 use crate::cli::{AdminArgs, GatewayArgs, Nodes, PublicUrl};
-use crate::crowd::for_crowds;
+use crate::limits::for_crowds;
 use crate::{asked_to_stop, open_files, payments, security};
 use anyhow::Context;
 use std::net::{Ipv4Addr, SocketAddr};

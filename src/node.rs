@@ -208,7 +208,7 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
     let asked_to_stop = asked_to_stop()?;
     figures.get_or_init(|| running.node.metrics());
     security.mind_certificates();
-    tokio::spawn(crate::people::mind(listens, security.clone(), args.data.clone(), args.key_days));
+    tokio::spawn(crate::identity::mind(listens, security.clone(), args.data.clone(), args.key_days));
     let recovery = &running.node.recovery;
     tracing::info!(
         node = args.id,

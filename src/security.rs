@@ -1,6 +1,6 @@
 //! How processes authenticate to each other: by certificates, or not at all within one machine.
 
-use crate::certificates::{self, Files};
+use crate::cert_reload::{self, Files};
 use crate::cli::{AdminArgs, Nodes, SecurityArgs};
 use anyhow::{bail, ensure};
 use std::net::SocketAddr;
@@ -51,7 +51,7 @@ impl Security {
     /// Logs certificates that have to be renewed, and loads renewed ones, as long as the process runs.
     pub(crate) fn mind_certificates(&self) {
         if let Self::Certificates(tls, files) = self {
-            certificates::mind(files.clone(), tls.clone());
+            cert_reload::mind(files.clone(), tls.clone());
         }
     }
 

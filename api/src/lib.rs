@@ -20,7 +20,7 @@ pub mod events;
 pub mod hex;
 pub mod ids;
 pub mod media;
-mod members;
+mod serde_helpers;
 pub mod money;
 pub mod openapi;
 pub mod pace;

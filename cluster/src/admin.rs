@@ -5,11 +5,11 @@
 //! the directory, `advice` says what could be better, `nodes` sends the calls to single nodes.
 
 mod advice;
-mod condition;
+mod health;
 mod nodes;
 
 pub use advice::Advice;
-pub use condition::{Led, Trouble, is_short_of_memory, version, voters};
+pub use health::{Led, Trouble, is_short_of_memory, version, voters};
 pub use nodes::Nodes;
 
 use crate::cluster::{Cluster, Consistency, ProposeError, QueryError};

@@ -17,16 +17,16 @@
 //! Methods only check what an admitted caller may not do.
 
 mod connection;
-mod figures;
+mod metrics;
 mod identity;
-mod terms;
+mod expiry;
 
 pub use connection::TlsConnector;
 pub use connection::accept;
-pub use figures::CertificateFigures;
+pub use metrics::CertificateFigures;
 pub use identity::{Tls, TlsError, end_of};
-pub use terms::runs_out;
-pub use terms::{Reminder, Standing, Terms, seconds_left};
+pub use expiry::runs_out;
+pub use expiry::{Reminder, Standing, Terms, seconds_left};
 
 use crate::ids::NodeId;
 use rustls_pki_types::{CertificateDer, ServerName};

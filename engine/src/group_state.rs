@@ -2,7 +2,7 @@
 
 use crate::bounds::Bounds;
 use crate::journal::{Journal, Sink};
-use crate::ledger::{Fingerprint, Ledger, Retention};
+use crate::idempotency::{Fingerprint, Ledger, Retention};
 use crate::record_log::RecordLog;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
 use crate::{

@@ -3,8 +3,8 @@
 mod amended;
 mod directory;
 mod money;
-mod office;
-mod post;
+mod back_office;
+mod notifications;
 mod views;
 
 use crate::{
@@ -15,8 +15,8 @@ use crate::{
 pub use amended::*;
 pub use directory::*;
 pub use money::*;
-pub use office::*;
-pub use post::*;
+pub use back_office::*;
+pub use notifications::*;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 pub use views::*;

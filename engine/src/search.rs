@@ -1,6 +1,6 @@
 //! The search for events: which texts match. The directory and gateways with a copy of the catalogue find the same.
 
-use crate::look::cost;
+use crate::incremental::cost;
 use crate::spelling::{Words, both, spellings};
 use crate::{EventDetails, EventFilter};
 use std::collections::BTreeSet;

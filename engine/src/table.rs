@@ -1,7 +1,7 @@
 //! Numbered values in pages: the page is the unit of dirtiness, of storage and of packing.
 
-use crate::look::cost;
-use crate::packing::{pack, unpack};
+use crate::incremental::cost;
+use crate::compression::{pack, unpack};
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value_of};
 use serde::{Serialize, de::DeserializeOwned};
 use std::collections::{BTreeMap, BTreeSet};

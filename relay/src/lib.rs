@@ -20,15 +20,15 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
 mod context;
-mod courier;
-mod couriers;
-mod follow;
+mod deliverer;
+mod deliverers;
+mod consumer;
 mod metrics;
 mod relay;
 mod settings;
-mod starts;
+mod start_times;
 
-pub use courier::{Courier, Delivery, Failure, Manner, Sent};
-pub use couriers::{Bounces, Outlet};
+pub use deliverer::{Courier, Delivery, Failure, Manner, Sent};
+pub use deliverers::{Bounces, Outlet};
 pub use relay::{PARK_AFTER, Relay, calls};
 pub use settings::{Outlets, Settings, SettingsError};

@@ -1,10 +1,10 @@
 //! The relay as the outside sees it.
 
 use crate::context::{Context, PAUSE};
-use crate::courier::Courier;
-use crate::follow::{Post, stand_by};
+use crate::deliverer::Courier;
+use crate::consumer::{Post, stand_by};
 use crate::metrics::Metrics;
-use crate::starts::tell_starts;
+use crate::start_times::tell_starts;
 use futures::future::{BoxFuture, join_all};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};

@@ -1,7 +1,7 @@
 //! The file that says where a relay sends: see `docs/operations/relay.md`. It has passwords, so no error quotes it.
 
-use crate::courier::Courier;
-use crate::couriers::{Bounces, BrokerCourier, MailCourier, Outlet, TextCourier, TextSettings, Way, WebhookCourier};
+use crate::deliverer::Courier;
+use crate::deliverers::{Bounces, BrokerCourier, MailCourier, Outlet, TextCourier, TextSettings, Way, WebhookCourier};
 use crate::relay::PARK_AFTER;
 use serde::Deserialize;
 use std::collections::BTreeMap;

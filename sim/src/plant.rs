@@ -2,7 +2,7 @@
 
 mod effects;
 mod hosts;
-mod judge;
+mod exit_checks;
 #[cfg(test)]
 mod tests;
 

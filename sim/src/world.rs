@@ -7,7 +7,7 @@
 
 mod looking;
 mod summary;
-mod weather;
+mod health;
 
 pub use summary::Summary;
 
@@ -33,7 +33,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
-use weather::Weather;
+use health::Weather;
 
 /// The stage from whose beginning the times of a scenario count.
 pub(crate) const SALE: &str = "sale";

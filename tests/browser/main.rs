@@ -7,14 +7,14 @@ mod mail;
 mod money;
 mod office;
 mod organiser;
-mod people;
+mod identity;
 mod scripts;
 mod seats;
 mod simulator;
 #[path = "../support/mod.rs"]
 mod support;
 mod tickets;
-mod turns;
+mod admission;
 
 use driver::{Driver, ENTER, SPACE, TAB, Window};
 use serde_json::json;

@@ -6,10 +6,10 @@ mod session;
 #[path = "../support/mod.rs"]
 mod support;
 
-mod coming_and_going;
+mod membership;
 mod damaged;
 mod frozen;
-mod growing;
+mod scaling;
 mod killed;
 mod partition;
 mod power_cut;

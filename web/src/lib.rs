@@ -18,7 +18,7 @@
 //! `cargo run -p vestibule-web --example gallery` shows every page in every state.
 
 mod assets;
-mod codes;
+mod qr;
 mod formats;
 mod language;
 mod phrases;
@@ -26,16 +26,16 @@ mod render;
 mod texts;
 mod times;
 pub mod views;
-mod words;
+mod plain_text;
 
 pub use assets::{Asset, asset, asset_paths, assets_url};
-pub use codes::qr_svg;
+pub use qr::qr_svg;
 pub use formats::minor_digits;
-pub use render::letter::render_letter;
-pub use render::turns::render_turns;
+pub use render::email::render_letter;
+pub use render::queue_banner::render_turns;
 pub use render::{CONTENT_SECURITY_POLICY, RenderError, render, render_with, word};
 pub use views::{Frame, Language, View};
-pub use words::Words;
+pub use plain_text::Words;
 
 #[cfg(test)]
 extern crate self as vestibule_web;

@@ -1,12 +1,12 @@
 //! The template of each view, and the functions that templates can call.
 
 mod about;
-pub(crate) mod letter;
+pub(crate) mod email;
 mod seats;
-pub(crate) mod turns;
+pub(crate) mod queue_banner;
 
 use crate::{
-    Frame, Language, View, assets_url, codes, formats, phrases,
+    Frame, Language, View, assets_url, qr, formats, phrases,
     texts::{TextError, Texts},
     times::{self, Local},
     views::{Checkout, Details, HoldItem, Moment, PlanStep, Problem, Seats, Stand},
@@ -326,7 +326,7 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
     pages.add_function("qr", |text: &str, label: Value, is_for_banks: Option<bool>| -> Result<Value, Error> {
         // The standard for banking apps prescribes its level of error correction.
         let level = if is_for_banks == Some(true) { EcLevel::M } else { EcLevel::L };
-        let (size, path) = codes::path(text, level).ok_or_else(|| wrong("a text too long for a code"))?;
+        let (size, path) = qr::path(text, level).ok_or_else(|| wrong("a text too long for a code"))?;
         Ok(Value::from_safe_string(format!(
             r#"<svg class="qr" viewBox="0 0 {size} {size}" role="img" aria-label="{}" shape-rendering="crispEdges"><path fill="currentColor" d="{path}"/></svg>"#,
             if label.is_safe() { label.to_string() } else { HtmlEscape(&label.to_string()).to_string() }

@@ -1,6 +1,6 @@
 //! Correcting a showtime that is on sale, and calling it off.
 
-use crate::members::each_once;
+use crate::serde_helpers::each_once;
 use crate::money::{MoneyBody, MoneyInput, Prices};
 use crate::time::Time;
 use serde::{Deserialize, Serialize};

@@ -2,7 +2,7 @@
 
 use crate::bodies::catalogue::EventInput;
 use crate::bodies::sale::{SaleBody, SaleInput};
-use crate::members::each_once;
+use crate::serde_helpers::each_once;
 use crate::money::{MoneyBody, MoneyInput, Prices};
 use crate::time::Time;
 use serde::{Deserialize, Deserializer, Serialize};

@@ -1,6 +1,6 @@
 //! The settings of a sale.
 
-use crate::members::{clearable, some};
+use crate::serde_helpers::{clearable, some};
 use crate::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -7,7 +7,7 @@ use crate::bodies::compact_seat_map::CompactSeatMap;
 use crate::bodies::drafts::DraftBody;
 use crate::bodies::draw::{DrawBody, ReceiptBody};
 use crate::bodies::holds::{ChangeInput, HoldBody, HoldInput};
-use crate::bodies::line::{AdmissionGrant, LinkBody, StatusBody, TicketBody};
+use crate::bodies::queue::{AdmissionGrant, LinkBody, StatusBody, TicketBody};
 use crate::bodies::money::PaymentUnderWayBody;
 use crate::bodies::orders::{OrderBody, OrderInput, PaidBody, PaymentInput};
 use crate::bodies::passes::PassList;

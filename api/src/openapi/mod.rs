@@ -12,8 +12,8 @@ mod call;
 mod money;
 mod operators;
 mod organisers;
-mod people;
-mod post;
+mod identity;
+mod notifications;
 mod problems;
 mod schemas;
 #[cfg(test)]
@@ -68,8 +68,8 @@ const GROUPS: &[&[Group]] = &[
     organisers::GROUPS,
     amend::GROUPS,
     money::GROUPS,
-    post::GROUPS,
-    people::GROUPS,
+    notifications::GROUPS,
+    identity::GROUPS,
     operators::GROUPS,
 ];
 

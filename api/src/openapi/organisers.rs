@@ -5,10 +5,10 @@ use super::schemas::Schemas;
 use crate::bodies::catalogue::{EventBody, EventInput, EventPatch, MadeEvent};
 use crate::bodies::drafts::{CopyInput, DraftBody, DraftInput, DraftList, PublishInput};
 use crate::bodies::draw::BeaconInput;
-use crate::bodies::kept_back::{
+use crate::bodies::blocked::{
     AreaChange, AreaList, BlockInput, BlockList, CodeBody, CodeInput, SeatsNamed, UnblockInput,
 };
-use crate::bodies::line::{LinkBody, MessageInput, StatusBody};
+use crate::bodies::queue::{LinkBody, MessageInput, StatusBody};
 use crate::bodies::orders::{OrderBody, OrderChange, OrderList, RefundInput, RefundedBody};
 use crate::bodies::preview::Preview;
 use crate::bodies::reports::{FiguresBody, FiguresList, GuestList, SaleReport, SalesBody};

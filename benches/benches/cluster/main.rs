@@ -12,10 +12,10 @@ mod holds;
 mod http;
 mod idle;
 mod load;
-mod night;
+mod full_sale;
 mod opening;
 mod peers;
-mod places;
+mod large_queue;
 mod processes;
 mod profile;
 mod relay;
@@ -52,7 +52,7 @@ enum What {
     /// How the data directories grow with the number of commands.
     DiskUse(disk_use::Sizes),
     /// A group with millions of waiting users: its restart, and applying while its checkpoint streams to another node.
-    Places(places::Sizes),
+    Places(large_queue::Sizes),
     /// What open streams cost a gateway, and how soon all readers know of a change.
     Streams(streams::Sizes),
     /// What searches for events cost buyers.
@@ -66,7 +66,7 @@ enum What {
     /// Sign-ins by password, alone and beside an opening.
     SignIns(sign_ins::Sizes),
     /// A whole sale, while many wait.
-    Night(night::Sizes),
+    Night(full_sale::Sizes),
     /// Memory and time at ten times the usual size.
     Growth(growth::Sizes),
     /// The processor time of a hold, a join and a status with more and more nodes.
@@ -106,14 +106,14 @@ async fn main() {
             What::Failover(sizes) => failover::run(&sizes).await,
             What::Idle(sizes) => idle::run(&sizes).await,
             What::DiskUse(sizes) => disk_use::run(&sizes).await,
-            What::Places(sizes) => places::run(&sizes).await,
+            What::Places(sizes) => large_queue::run(&sizes).await,
             What::Streams(sizes) => streams::run(&sizes).await,
             What::Searches(sizes) => searches::run(&sizes).await,
             What::Peers(sizes) => peers::run(&sizes).await,
             What::Profile(sizes) => profile::run(&sizes).await,
             What::Opening(sizes) => opening::run(&sizes).await,
             What::SignIns(sizes) => sign_ins::run(&sizes).await,
-            What::Night(sizes) => night::run(&sizes).await,
+            What::Night(sizes) => full_sale::run(&sizes).await,
             What::Growth(sizes) => growth::run(&sizes).await,
             What::Scale(sizes) => scale::run(&sizes).await,
             What::Relay(sizes) => relay::run(&sizes).await,

@@ -2,6 +2,6 @@
 
 mod catalogue;
 mod holds;
-mod line;
+mod queue;
 mod orders;
 mod payments;

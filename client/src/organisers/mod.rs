@@ -3,9 +3,9 @@
 mod amend;
 mod box_office;
 mod events;
-mod kept_back;
+mod blocked;
 mod ledger;
-mod line;
+mod queue;
 mod mail;
 mod reports;
 mod showtimes;

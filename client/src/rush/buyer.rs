@@ -4,7 +4,7 @@ use super::absence::{Absence, Point};
 use super::record::{Claim, HoldEnd, HoldRecord, Join, OrderRecord, Probe, Return, Vanished};
 use super::report::{Outcome, Step};
 use super::script::{Dice, Ending, Script};
-use super::{Rush, closing, lock, page};
+use super::{Rush, final_checks, lock, payment_page};
 use crate::client::Connector;
 use crate::{
     Client, Error, Hold, HoldRequest, IdempotencyKey, Order, OrderState, PaymentStatus, Ticket, TicketState, Token,
@@ -110,7 +110,7 @@ impl<C: Connector> Buyer<'_, C> {
             match ticket.state {
                 TicketState::Called if self.absence == Some(Absence::Late) => {
                     self.absence = None;
-                    let left = ticket.claim_by.map(|at| Duration::try_from(at - closing::now()).unwrap_or_default());
+                    let left = ticket.claim_by.map(|at| Duration::try_from(at - final_checks::now()).unwrap_or_default());
                     if !self.rush.pause(left.unwrap_or_default() + LATE_BY).await {
                         return Err(Outcome::Unfinished.into());
                     }
@@ -354,7 +354,7 @@ impl<C: Connector> Buyer<'_, C> {
         };
 
         if let Some(manner) = self.rush.redirects.draw(Dice::of_redirect(self.rush.options.seed, self.number)) {
-            return page::visit(self, &order, manner, record).await;
+            return payment_page::visit(self, &order, manner, record).await;
         }
         match self.script.ending {
             Ending::DeclinedThenPay => {

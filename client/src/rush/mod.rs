@@ -26,11 +26,11 @@
 
 mod absence;
 mod args;
-mod audit;
+mod payment_checks;
 mod buyer;
-mod closing;
+mod final_checks;
 mod monitor;
-mod page;
+mod payment_page;
 mod reconcile;
 mod record;
 mod redirect;
@@ -169,12 +169,12 @@ pub async fn run_with_redirects<C: Connector>(
     rush.let_buyers_in().await;
     let buying = rush.started.elapsed();
     settling::settle(&rush).await;
-    closing::wait_for_expiry(&rush).await;
+    final_checks::wait_for_expiry(&rush).await;
     rush.stop.send_replace(true);
     if let Err(panic) = monitor.await {
         rush.record().unexpected(format!("the monitor failed: {panic}"));
     }
-    let report = closing::close_the_books(&rush, buying).await;
+    let report = final_checks::close_the_books(&rush, buying).await;
     rush.progress.finish_and_clear();
     let redirects = rush.redirects.is_on().then(|| RedirectFigures::new(&rush.record().visits));
     Ok(RedirectReport { rush: report, redirects })

@@ -1,7 +1,7 @@
 //! Checks whether all recorded responses fit together. A pure function from the record to violations.
 
-use super::audit::audit;
-use super::closing::LastLook;
+use super::payment_checks::audit;
+use super::final_checks::LastLook;
 use super::record::{HoldEnd, HoldRecord, OrderRecord, Record};
 use super::report::{Check, Violation};
 use super::settling::Accounts;

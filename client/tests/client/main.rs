@@ -5,4 +5,4 @@
 mod calls;
 mod contract;
 mod rush;
-mod seller;
+mod fake_gateway;

@@ -6,16 +6,16 @@
 //! `error`: why a call failed. `silence`: groups that do not answer are asked once, not by everybody. `sender`: sends any
 //! command or query. `directory`, `shard`: the queries, one method each.
 
-mod amended;
+mod showtime_changes;
 mod directory;
 mod error;
-mod money;
-mod office;
-mod people;
-mod post;
+mod payments;
+mod back_office;
+mod identity;
+mod notifications;
 mod sender;
 mod shard;
-mod silence;
+mod circuit_breaker;
 
 pub use error::{CallError, Unanswered};
 pub use sender::{Applied, CallCounter, ClusterCalls};

@@ -1,7 +1,7 @@
 //! Sends commands and queries, and tells apart why they fail.
 
 use super::error::{CallError, Unanswered};
-use super::silence::{Asked, Party, Silences, look_for};
+use super::circuit_breaker::{Asked, Party, Silences, look_for};
 use crate::admin::AdminError;
 use crate::succession::{Inheritance, inherit};
 use crate::{Cluster, Consistency, NodeReach, Position, ProposeError, QueryError, WatchError};

@@ -3,15 +3,15 @@
 mod group_backup;
 mod isolation;
 mod members;
-mod reach;
-mod reading;
+mod reachability;
+mod replica_reads;
 mod session;
 #[cfg(test)]
 pub(crate) mod tests;
 
 pub use group_backup::GroupBackup;
 pub use isolation::Isolation;
-pub use reach::NodeReach;
+pub use reachability::NodeReach;
 pub use session::{Session, SessionError};
 
 use crate::cluster::{Cluster, Consistency, Position, ProposeError, QueryError, WatchError, request_id};
@@ -24,8 +24,8 @@ use futures::stream::BoxStream;
 use group_backup::BACKUP_PATIENCE;
 use isolation::Silence;
 use members::follow_members;
-use reach::Contact;
-use reading::ReadPoint;
+use reachability::Contact;
+use replica_reads::ReadPoint;
 use session::SESSION_TIMEOUT;
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};

@@ -1,7 +1,7 @@
 //! The certificates of one member of a cluster. They can be renewed while it runs.
 
 use super::connection::{Callers, Complaints};
-use super::terms::Terms;
+use super::expiry::Terms;
 use crate::tls::bears;
 use rustls_pki_types::pem::PemObject;
 use rustls_pki_types::{CertificateDer, PrivateKeyDer, UnixTime};

@@ -1,7 +1,7 @@
 //! What a gateway needs to keep a copy of the catalogue: all events in pages, then what has changed since.
 
 use super::Directory;
-use crate::look::{Effort, cost};
+use crate::incremental::{Effort, cost};
 use crate::{CatalogueEvent, CataloguePart, Event, EventDetails, EventEntry, EventId, Sequence, Timestamp, VenueId};
 use std::collections::BTreeSet;
 use std::ops::Bound;

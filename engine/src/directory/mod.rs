@@ -7,7 +7,7 @@
 mod accessible;
 mod amend;
 mod catalogue;
-mod cluster;
+mod keys;
 mod draft;
 mod event;
 mod groups;
@@ -18,7 +18,7 @@ mod node;
 mod organisation;
 mod overlap;
 mod queries;
-mod refound;
+mod restore;
 mod rows;
 mod settings;
 mod showtime;
@@ -96,7 +96,7 @@ pub struct Directory {
     profiles: BTreeMap<ProfileOf, Profile>,
     /// Those of each house that has any, by name.
     settings: BTreeMap<OrganisationId, BTreeMap<String, crate::Setting>>,
-    roster: crate::people::roster::Roster,
+    roster: crate::identity::roster::Roster,
     /// Derived.
     index: Index,
     /// The texts of the events that were searched. Derived.

@@ -2,7 +2,7 @@
 
 use super::Directory;
 use super::index::between;
-use crate::look::{Effort, cost};
+use crate::incremental::{Effort, cost};
 use crate::{
     DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, EventText, Look, OrganisationId, ShowtimeId,
     Timestamp, VenueId, Wanted,

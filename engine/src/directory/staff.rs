@@ -2,7 +2,7 @@
 
 use super::Directory;
 use crate::group_state::Events;
-use crate::people::roster::Around;
+use crate::identity::roster::Around;
 use crate::{Outcome, Refusal, StaffAnswer, StaffCommand, StaffQuery};
 
 impl Directory {

@@ -1,14 +1,14 @@
 //! Reads a plan, and names the place of every problem in it.
 
-use super::foreign::Foreign;
+use super::third_party::Foreign;
 use super::format::{Area as PlanArea, Category as PlanCategory, Plan, Position, Row, Seat as PlanSeat, Zone};
 use super::json::{List, Members, Part, Scalar};
 use super::names::{Known, Names};
-use super::place::{Namer, Place};
+use super::location::{Namer, Place};
 use super::problems::{PlanProblems, excerpt};
 use super::remarks::{Answers, Question};
 use super::text::json_text;
-use super::words::chair;
+use super::keywords::chair;
 use crate::neighbours::line_up;
 use crate::seat_map::{
     AREA_CAPACITY_MAX, AREAS_MAX, Area, CATEGORIES_MAX, Category, CategoryId, GUID_LEN_MAX, NAME_LEN_MAX,

@@ -27,7 +27,7 @@
 //!
 //! [`read`] reports all problems of a plan at once, each with its place.
 
-mod foreign;
+mod third_party;
 mod format;
 mod generate;
 mod import;
@@ -35,11 +35,11 @@ mod json;
 mod lay_out;
 mod names;
 mod order;
-mod place;
+mod location;
 mod problems;
 mod remarks;
 mod text;
-mod words;
+mod keywords;
 mod write;
 
 pub use generate::{ARENA_SEATS_MAX, arena, theatre};
@@ -48,7 +48,7 @@ pub use lay_out::{ListedSeat, lay_out, lay_out_with_areas};
 pub use problems::{PROBLEMS_MAX, PlanProblem, PlanProblems};
 pub use remarks::{Answer, Answers, Question, Remarks};
 pub use text::json_text;
-pub use words::{chair, is_about_seats, is_mark, words};
+pub use keywords::{chair, is_about_seats, is_mark, words};
 
 #[cfg(doc)]
 use crate::seat_map::SeatMap;

@@ -2,7 +2,7 @@
 //! question, one for each kind, since a seat that is somebody's already must not be sold.
 
 use super::problems::{PlanProblems, excerpt};
-use super::words::{Sense, is_nothing, remark, words, yes};
+use super::keywords::{Sense, is_nothing, remark, words, yes};
 use crate::seat_map::{SEAT_COMPANION, SEAT_KEPT_BACK, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR};
 use std::collections::BTreeMap;
 use std::fmt::Write;

@@ -6,7 +6,7 @@
 
 use super::Shard;
 use super::hold::count;
-use super::line::Standing;
+use super::queue::Standing;
 use super::order::{due_in, owes};
 use super::payment_history::{FAILURES_MAX, check_named, failures};
 use super::showtime::Buyer;

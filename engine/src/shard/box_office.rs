@@ -5,7 +5,7 @@ use super::Shard;
 use super::order::{kept, owes};
 use super::seating::BlockId;
 use super::showtime::Showtime;
-use crate::look::{Effort, cost};
+use crate::incremental::{Effort, cost};
 use crate::spelling::{Words, spellings};
 use crate::{
     BlockView, BoughtView, CategoryId, Look, Money, OrderFilter, OrderId, OrderState, OrderView, PaymentOutcome,

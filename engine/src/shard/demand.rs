@@ -3,9 +3,9 @@
 
 use super::Shard;
 use super::hold::count;
-use super::line::Progress;
+use super::queue::Progress;
 use super::showtime::Showtime;
-use crate::look::{Effort, cost};
+use crate::incremental::{Effort, cost};
 use crate::{
     Demand, Funnel, Look, Method, OrderState, OrderView, Places, QueueState, ShardAnswer, ShowtimeId, Stage,
     TicketNumber, Timestamp, UserId,

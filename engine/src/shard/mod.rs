@@ -8,41 +8,41 @@
 //! Before and after each command everything happens that is due, in order of time. So the result depends on the
 //! commands and their times alone, not on how they were cut into batches.
 
-mod addresses;
-mod alone;
+mod address_limit;
+mod orphans;
 mod audit;
 mod best;
-mod books;
+mod payment_queries;
 mod box_office;
 mod closing;
 mod commands;
 mod deadlines;
 mod demand;
 mod due_refunds;
-mod facts;
+mod optional_field;
 mod hold;
 mod layouts;
-mod line;
-mod lots;
+mod queue;
+mod lottery;
 #[cfg(any(test, feature = "model"))]
 pub(crate) mod model;
 mod order;
 mod order_notes;
 mod outage;
 pub(crate) mod payment_history;
-mod people;
+mod identity;
 mod pictures;
-mod post;
+mod notifications;
 mod prices;
 mod queries;
 mod ranks;
 mod relays;
-mod resting;
+mod compressed_showtime;
 mod rows;
 pub(crate) mod seating;
 mod showtime;
 mod showtimes;
-mod tidying;
+mod compression;
 mod transactions;
 mod waitlist;
 
@@ -58,7 +58,7 @@ use crate::{
     OrderView, Outcome, Places, RaiseLevel, Refusal, Reply, Row, Sequence, ShardAnswer, ShardCommand, ShardQuery,
     ShareSeatMap, ShowtimeId, StateMachine, Timestamp, codec,
 };
-pub(crate) use addresses::mailbox;
+pub(crate) use address_limit::mailbox;
 use commands::begin_payment::PaymentUnderWay;
 pub(crate) use commands::create_showtime::{check_each_price, check_prices};
 pub(crate) use commands::keep_accessible::check_accessible_hours;
@@ -102,8 +102,8 @@ pub struct Shard {
     due_refunds: Table<DueRefund>,
     transactions: transactions::Transactions,
     relays: relays::Relays,
-    post: post::Post,
-    people: people::People,
+    post: notifications::Post,
+    people: identity::People,
     /// Live entries of waitlists by counter.
     entries: Table<Entry>,
     counters: Counters,
@@ -117,7 +117,7 @@ pub struct Shard {
     /// Events of the current command.
     events: Events,
     /// What is packed. It differs between replicas.
-    old: tidying::Old,
+    old: compression::Old,
 }
 
 /// The counters of the ids made last.
@@ -159,8 +159,8 @@ impl Shard {
             due_refunds: Table::default(),
             transactions: transactions::Transactions::default(),
             relays: relays::Relays::default(),
-            post: post::Post::default(),
-            people: people::People::default(),
+            post: notifications::Post::default(),
+            people: identity::People::default(),
             entries: Table::default(),
             counters: Counters::default(),
             counters_dirty: false,
@@ -168,7 +168,7 @@ impl Shard {
             freed: BTreeSet::new(),
             offers_left: 0,
             events: Events::default(),
-            old: tidying::Old::default(),
+            old: compression::Old::default(),
         }
     }
 

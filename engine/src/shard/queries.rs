@@ -1,9 +1,9 @@
 //! Answers to queries. Nothing here changes the state.
 
 use super::Shard;
-use super::line::Standing;
+use super::queue::Standing;
 use super::showtime::Showtime;
-use crate::look::{Effort, cost};
+use crate::incremental::{Effort, cost};
 use crate::{
     Belongings, BoughtView, BuyerView, DrawView, HoldAnswer, HoldId, Holder, Look, Method, OrderView, PlannedBeacon,
     QueueState, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeView, TicketNumber, TicketState, TicketView,

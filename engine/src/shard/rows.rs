@@ -6,7 +6,7 @@ use super::hold::count;
 use super::pictures::TABLE_PICTURES;
 use super::showtime::{self, Loading, TABLE_SEAT_MAP, TABLE_SETTINGS};
 use super::transactions::{TABLE_DEALINGS, TABLE_LOOKS};
-use super::{Counters, Due, Shard, people, post, relays};
+use super::{Counters, Due, Shard, identity, notifications, relays};
 use crate::bounds::Bounds;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
 use crate::{GroupId, HoldId, Loader, OrderId, OrderState, QueueState, ShowtimeId};
@@ -200,8 +200,8 @@ impl Shard {
             TABLE_PICTURES => self.pictures.load(row)?,
             TABLE_DEALINGS | TABLE_LOOKS => self.transactions.load(table, row)?,
             _ if relays::TABLES.contains(&table) => self.relays.load(table, row)?,
-            _ if post::TABLES.contains(&table) => self.post.load(table, row)?,
-            _ if people::TABLES.contains(&table) => self.people.load(table, row)?,
+            _ if notifications::TABLES.contains(&table) => self.post.load(table, row)?,
+            _ if identity::TABLES.contains(&table) => self.people.load(table, row)?,
             TABLE_NOTES => {
                 let [page] = row.key_parts()?;
                 self.notes.load_page(page, row)?;

@@ -1,12 +1,12 @@
 //! One showtime on sale: its settings, its seats, its line and its buyers.
 
-use super::addresses::Addresses;
+use super::address_limit::Addresses;
 use super::closing::Closing;
 use super::commands::cancel_showtime::CalledOff;
 use super::commands::transfers::check_terms;
-use super::facts::Fact;
+use super::optional_field::Fact;
 use super::layouts::{LaidOut, Layouts, MapDigest};
-use super::line::{Line, LineHead, LineTables, Standing};
+use super::queue::{Line, LineHead, LineTables, Standing};
 use super::seating::{BlockId, Seats};
 use super::waitlist::Waitlist;
 use crate::bounds::Bounds;

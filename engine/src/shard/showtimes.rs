@@ -1,10 +1,10 @@
 //! The showtimes of a shard. They remember which of them changed, so that a checkpoint looks only at those. Some
 //! [rest](super::resting), which nobody outside can tell.
 
-use super::resting::Resting;
+use super::compressed_showtime::Resting;
 use super::showtime::Showtime;
 use crate::bounds::Bounds;
-use crate::look::cost;
+use crate::incremental::cost;
 use crate::row::RowWriter;
 use crate::{OrganisationId, QueueState, Rules, ShowtimeId, Timestamp, UserId};
 use std::collections::{BTreeMap, BTreeSet};

@@ -10,9 +10,9 @@
 //! Nothing is read while nobody searches. A search waits shortly for what is being read. Then it takes the copy as it
 //! is; while there is none, it asks the directory.
 
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use crate::common::shared_body::SharedBody;
-use crate::common::zones;
+use crate::common::time_zones;
 use jiff::civil::Date;
 use lru::LruCache;
 use parking_lot::{Mutex, RwLock};
@@ -295,11 +295,11 @@ impl Catalogue {
 impl Listed {
     fn new(event: CatalogueEvent) -> Self {
         let zones: BTreeMap<_, _> =
-            event.venues.iter().map(|venue| (venue.venue, zones::named(venue.time_zone.as_deref()))).collect();
+            event.venues.iter().map(|venue| (venue.venue, time_zones::named(venue.time_zone.as_deref()))).collect();
         let days = event
             .starts
             .iter()
-            .map(|(at, venue)| zones::day(*at, zones.get(venue).unwrap_or(&jiff::tz::TimeZone::UTC)));
+            .map(|(at, venue)| time_zones::day(*at, zones.get(venue).unwrap_or(&jiff::tz::TimeZone::UTC)));
         Self { text: EventText::in_venues(&event.entry.details, &event.venues), days: days.collect(), event }
     }
 

@@ -1,7 +1,7 @@
 //! What this gateway knows of the events of one group: to which history they belong, and which were applied.
 
 use super::holders::Holders;
-use crate::common::flights::Flights;
+use crate::common::single_flight::Flights;
 use parking_lot::Mutex;
 use std::sync::Arc;
 use std::time::Duration;

@@ -12,7 +12,7 @@
 
 use super::events::GroupEvents;
 use super::showtime::Showtime;
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use crate::common::metrics::Metrics;
 use futures::StreamExt;
 use parking_lot::Mutex;

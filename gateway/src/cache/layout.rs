@@ -1,6 +1,6 @@
 //! The immutable layout of a venue, prepared for the gateway: look-ups, and parts of response bodies that never change.
 
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use crate::common::shared_body::TaggedBody;
 use serde_json::Value;
 use std::sync::Arc;

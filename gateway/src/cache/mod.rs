@@ -7,29 +7,29 @@
 //! `playbill`: single events, for pages, with `glances` at their showtimes and their `pictures`. `showtime::amended`: what changes
 //! about a showtime while it sells. `pages`: those that are the same for everybody.
 
-mod cache;
+mod showtime_cache;
 mod catalogue;
 mod events;
 mod feed;
-mod glances;
+mod summaries;
 mod holders;
 mod layout;
-mod own_writes;
+mod read_your_writes;
 mod pages;
 mod pictures;
-mod playbill;
-mod rooms;
+mod event_cache;
+mod broadcast;
 mod seats;
 mod showtime;
 
-pub(crate) use cache::Mirror;
+pub(crate) use showtime_cache::Mirror;
 pub(crate) use catalogue::{Calendar, Catalogue, EventsFound};
-pub(crate) use glances::Glances;
+pub(crate) use summaries::Glances;
 pub(crate) use layout::Layout;
-pub(crate) use own_writes::Fact;
+pub(crate) use read_your_writes::Fact;
 pub(crate) use pages::{PageBody, PreparedPages};
 pub(crate) use pictures::{PictureName, Pictures, Shown};
-pub(crate) use playbill::{OnTheBill, Playbill, read_event};
-pub(crate) use rooms::StatusEvent;
+pub(crate) use event_cache::{OnTheBill, Playbill, read_event};
+pub(crate) use broadcast::StatusEvent;
 pub(crate) use seats::Rendered;
 pub(crate) use showtime::{Showtime, Status};

@@ -1,7 +1,7 @@
 //! The pictures of events that were shown lately.
 
-use crate::common::fault::Fault;
-use crate::common::flights::Flights;
+use crate::common::error::Fault;
+use crate::common::single_flight::Flights;
 use crate::common::idempotency::digest;
 use bytes::Bytes;
 use lru::LruCache;

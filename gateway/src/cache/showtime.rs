@@ -1,25 +1,25 @@
 //! One showtime in the cache: what never changes, its seats from the feed, its public status.
 
-mod amended;
+mod mutable_details;
 
-pub(super) use amended::as_scheduled;
+pub(super) use mutable_details::as_scheduled;
 
-use self::amended::Amended;
+use self::mutable_details::Amended;
 use super::events::GroupEvents;
 use super::layout::Layout;
-use super::own_writes::{AWAIT_MAX, Fact, OwnWrites};
-use super::rooms::Rooms;
+use super::read_your_writes::{AWAIT_MAX, Fact, OwnWrites};
+use super::broadcast::Rooms;
 use super::seats::{Rendered, Seats};
 use crate::common::config::GatewayConfig;
-use crate::common::fault::{Fault, no_such_showtime};
-use crate::common::flights::Flights;
+use crate::common::error::{Fault, no_such_showtime};
+use crate::common::single_flight::Flights;
 use crate::common::shared_body::SharedBody;
 use parking_lot::Mutex;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{Notify, watch};
 use tokio::time::Instant;
-use vestibule_api::bodies::line::StatusBody;
+use vestibule_api::bodies::queue::StatusBody;
 use vestibule_api::bodies::seating::Seating;
 use vestibule_api::media::Media;
 use vestibule_api::since::Since;

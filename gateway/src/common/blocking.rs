@@ -1,7 +1,7 @@
 //! Expensive work that would hold up other requests: where it runs, and how much of it at once.
 
 use super::config::HeavyWork;
-use super::fault::Fault;
+use super::error::Fault;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
 

@@ -1,6 +1,6 @@
 //! Idempotency keys, and the request ids that follow from them.
 
-use super::fault::Fault;
+use super::error::Fault;
 use sha2::{Digest, Sha256};
 use vestibule_api::hex::hex;
 use vestibule_cluster::seams::IdSource;

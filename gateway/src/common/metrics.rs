@@ -1,6 +1,6 @@
 //! The gateway's metrics for Prometheus. Labels take few values: routes are patterns, never paths.
 
-use super::fault::code_of_call;
+use super::error::code_of_call;
 use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::encoding::text::encode;
 use prometheus_client::metrics::counter::Counter;

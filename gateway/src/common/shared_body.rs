@@ -4,7 +4,7 @@
 //! reveal parts of the secret.
 
 use super::blocking::Heavy;
-use super::fault::Fault;
+use super::error::Fault;
 use bytes::Bytes;
 use flate2::Compression;
 use flate2::write::GzEncoder;

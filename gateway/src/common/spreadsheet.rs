@@ -1,6 +1,6 @@
 //! Tables that people open in a spreadsheet. Text stays text there, never a formula, whoever wrote it.
 
-use super::fault::Fault;
+use super::error::Fault;
 use jiff::civil::Date;
 use rust_xlsxwriter::{DocProperties, ExcelDateTime, Format, Workbook, XlsxError};
 use std::borrow::Cow;

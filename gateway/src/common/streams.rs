@@ -1,9 +1,9 @@
 //! The streams that are open: how many there may be, and how they end when the gateway stops.
 
 use super::config::GatewayConfig;
-use super::fault::Fault;
+use super::error::Fault;
 use super::metrics::{Counted, Metrics, StreamEnd};
-use super::returns::RETURNS_PER_SECOND;
+use super::retry_after::RETURNS_PER_SECOND;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;

@@ -1,7 +1,7 @@
 //! Which round a sale waits for.
 
 use super::chain::Chain;
-use crate::common::fault::{Fault, out_of_bounds};
+use crate::common::error::{Fault, out_of_bounds};
 use vestibule_api::bodies::sale::RoundInput;
 use vestibule_engine::{BeaconPlan, Millis, Sale, SalePatch, Timestamp};
 

@@ -4,7 +4,7 @@ use super::language;
 use super::problem::Problem;
 use super::session::{self, Session, buyer_cookie, cookie, no_organiser, set_cookie};
 use crate::services::Desk;
-use crate::services::people::{Arrival, Entered};
+use crate::services::identity::{Arrival, Entered};
 use crate::common::idempotency::IdempotencyKey;
 use crate::tokens::Caller;
 use http::{HeaderMap, HeaderValue, header};

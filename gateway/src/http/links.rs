@@ -1,7 +1,7 @@
 //! Links that open on another device what somebody has in a showtime.
 
 use crate::services::Desk;
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use crate::tokens::PlaceGrant;
 use vestibule_engine::{OrderId, Timestamp};
 

@@ -1,18 +1,18 @@
 //! What the faces share: how a request is read, who sends it, and how an answer is written.
 
 pub(crate) mod account_cookies;
-pub(crate) mod answers;
-pub(crate) mod asker;
+pub(crate) mod responses;
+pub(crate) mod optional_caller;
 pub(crate) mod connection;
 pub(crate) mod dead_letters;
 pub(crate) mod etag;
 pub(crate) mod extract;
 pub(crate) mod language;
 pub(crate) mod links;
-pub(crate) mod mail_path;
+pub(crate) mod email_path;
 pub(crate) mod negotiation;
-pub(crate) mod origin;
-pub(crate) mod overview;
+pub(crate) mod csrf;
+pub(crate) mod cluster_overview;
 pub(crate) mod problem;
 pub(crate) mod session;
 pub(crate) mod table;

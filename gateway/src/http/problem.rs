@@ -1,6 +1,6 @@
 //! Problems (RFC 9457): the error responses, and the one place that makes them of faults.
 
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
 use serde_json::{Map, Value, json};

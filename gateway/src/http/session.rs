@@ -18,7 +18,7 @@
 
 use super::problem::Problem;
 use crate::services::Desk;
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use crate::common::site::Site;
 use crate::tokens::{Caller, Grant, Verified, Via};
 use axum::extract::{FromRequestParts, RawPathParams};

@@ -3,7 +3,7 @@
 use crate::services::Desk;
 use crate::common::metrics::StreamEnd;
 use crate::common::streams::{HEARTBEAT, OpenStream};
-use crate::http::asker::Watcher;
+use crate::http::optional_caller::Watcher;
 use crate::http::connection::Connection;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;

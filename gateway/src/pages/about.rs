@@ -1,6 +1,6 @@
 //! Fills in what pages tell of a show besides its name and date, and serves its picture.
 
-use super::values::moment;
+use super::view_models::moment;
 use super::visit::Visit;
 use crate::services::{Desk, PICTURE};
 use crate::http::problem::Problem;

@@ -1,11 +1,11 @@
 //! The list of events, and the page of one event with its showtimes.
 
 use super::about::{facts, seller, way};
-use super::scene::{as_of, is_sold_out, left};
-use super::values::{moment, money, show};
+use super::showtime_context::{as_of, is_sold_out, left};
+use super::view_models::{moment, money, show};
 use super::visit::{FrameSettings, Visit};
 use crate::services::Desk;
-use crate::common::zones;
+use crate::common::time_zones;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::cache::{Calendar, EventsFound, OnTheBill, Status};
@@ -97,7 +97,7 @@ async fn card(
     now: Timestamp,
     Calendar { days: [first, _], .. }: Calendar,
 ) -> (Card, Offer) {
-    let day = |showtime: &ShowtimeRecord| zones::day(showtime.starts_at, &zones::named(bill.zone(showtime.venue)));
+    let day = |showtime: &ShowtimeRecord| time_zones::day(showtime.starts_at, &time_zones::named(bill.zone(showtime.venue)));
     let is_later =
         |showtime: &&ShowtimeRecord| showtime.starts_at > now && first.is_none_or(|first| day(showtime) >= first);
     let details = &bill.event.details;

@@ -1,13 +1,13 @@
 //! The form that pays: for a hold, and again for an order that is not paid.
 
 use super::form::Form;
-use super::scene::{Scene, path_of};
+use super::showtime_context::{Scene, path_of};
 use super::seats::hold_view;
-use super::typed::TypedBefore;
-use super::values::moment;
+use super::saved_buyer::TypedBefore;
+use super::view_models::moment;
 use super::visit::{Visit, notice_of};
 use crate::common::idempotency::digest;
-use crate::common::typed;
+use crate::common::validation;
 use crate::http::problem::Problem;
 use crate::cache::{OnTheBill, Showtime};
 use std::time::Duration;
@@ -38,8 +38,8 @@ pub(super) async fn checkout(
     visit.details.seen = mark(hold);
     visit.details.pay.until = hold.expires_at.0;
     if pay.email.problem.is_some() {
-        visit.details.pay.meant = typed::meant_address(&pay.email.value);
-        visit.details.pay.may_insist = typed::address(&pay.email.value).is_ok() && visit.details.pay.meant.is_some();
+        visit.details.pay.meant = validation::meant_address(&pay.email.value);
+        visit.details.pay.may_insist = validation::address(&pay.email.value).is_ok() && visit.details.pay.meant.is_some();
     }
     Checkout { show: scene.show.clone(), hold: hold_view(scene, hold), pay, seats_href: path_of(scene.showtime.id()) }
 }
@@ -71,7 +71,7 @@ pub(super) fn pay_form(refused: Option<(&Form, &Problem)>, email: Option<&str>) 
         // Empty fields and wrong addresses are reported at once, even if another check failed first.
         let is_at_fault = value.is_empty()
             || field == Some(name)
-            || (name == "email" && typed::address(&value).is_err())
+            || (name == "email" && validation::address(&value).is_err())
             || (name == "card" && problem.code() == Code::UnknownCard);
         let fault = match name {
             _ if value.is_empty() => FieldProblem::Missing,

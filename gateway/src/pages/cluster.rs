@@ -2,11 +2,11 @@
 //! can be undone need no confirmation; the next page offers to undo them.
 
 use super::form::Form;
-use super::values::moment;
+use super::view_models::moment;
 use super::visit::{FrameSettings, Visit};
 use crate::services::ClusterOverview;
 use crate::http::extract::Query;
-use crate::http::overview::cluster_body;
+use crate::http::cluster_overview::cluster_body;
 use crate::http::problem::Problem;
 use axum::response::Response;
 use http::StatusCode;

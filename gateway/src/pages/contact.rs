@@ -1,11 +1,11 @@
 //! Somebody in the queue asks to hear of their turn. It is a page of its own: that of the queue reloads while people type.
 
 use super::form::Form;
-use super::scene::{bill_of, path_of};
-use super::values::show;
+use super::showtime_context::{bill_of, path_of};
+use super::view_models::show;
 use super::visit::{FrameSettings, Visit, notice_of, patiently};
 use crate::services::Ways;
-use crate::common::fault::no_such_ticket;
+use crate::common::error::no_such_ticket;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use axum::response::Response;

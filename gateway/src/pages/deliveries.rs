@@ -1,7 +1,7 @@
 //! The page for operators about relays: how far each sink has come, and its dead letters.
 
 use super::form::Form;
-use super::values::moment;
+use super::view_models::moment;
 use super::visit::{FrameSettings, Visit};
 use crate::services::LaneName;
 use crate::http::dead_letters::dead_letters_body;

@@ -1,7 +1,7 @@
 //! How the line of a showtime is drawn.
 
-use super::scene::bill_of;
-use super::values::{moment, show};
+use super::showtime_context::bill_of;
+use super::view_models::{moment, show};
 use super::visit::{FrameSettings, Visit};
 use crate::drand::Chain;
 use crate::http::extract::Id;

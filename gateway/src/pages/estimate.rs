@@ -4,7 +4,7 @@
 //! as fast as the rate allows, until there is no more room, and from then on only as fast as others leave. So until as
 //! many have left as there is room for, the estimate leans on the time that buyers usually take.
 
-use super::scene::left;
+use super::showtime_context::left;
 use vestibule_engine::{QueueState, ShowtimeView, TicketView};
 use vestibule_web::views::Delay;
 

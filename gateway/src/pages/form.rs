@@ -1,10 +1,10 @@
 //! Forms as browsers send them.
 
-use super::typed::TypedBefore;
+use super::saved_buyer::TypedBefore;
 use super::upload::parts;
 use super::visit::Visit;
 use crate::services::Desk;
-use crate::common::fault::{Fault, TokenFault};
+use crate::common::error::{Fault, TokenFault};
 use crate::common::idempotency::{IdempotencyKey, digest};
 use crate::http::extract::read_body;
 use crate::http::problem::Problem;

@@ -3,8 +3,8 @@
 //! The search, the wheelchair switch, an offer and the list are one form. Its buttons say in `do` what is meant.
 
 use super::form::Form;
-use super::scene::{path_of, pay_path_of};
-use super::seats::wishes::{self, Asked};
+use super::showtime_context::{path_of, pay_path_of};
+use super::seats::preferences::{self, Asked};
 use super::showtime::{Refused, again};
 use super::visit::{Confirmation, Visit, patiently};
 use crate::services::{Desk, Found, HeldHere, SeatRequest, Shopper, best_of};
@@ -33,7 +33,7 @@ pub(super) async fn change(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Resu
     let Some(back) = unwanted(&form) else { return choose(showtime, caller, visit, &Query::default(), &form).await };
     match give_back(&desk, caller, id, back, &form).await {
         Ok((index, confirmation)) => {
-            visit.go_on(&wishes::path_after(showtime, &form, None), Some((id.group(), index)), confirmation)
+            visit.go_on(&preferences::path_after(showtime, &form, None), Some((id.group(), index)), confirmation)
         }
         Err(problem) => again(showtime, visit, &Query::default(), Refused { problem, form: &form }).await,
     }
@@ -45,10 +45,10 @@ async fn choose(id: ShowtimeId, caller: Caller, visit: Visit, query: &Query, for
     let channel = desk.channel_kept(id, visit.code_for(id)).await?;
     let shopper = Shopper { caller, showtime: id, channel: channel.as_ref(), key: &form.key };
     match patiently(|| fill_basket(&desk, shopper, form)).await {
-        Ok(Found::Held(index)) => visit.go_on(&wishes::path_after(id, form, None), Some((id.group(), index)), None),
+        Ok(Found::Held(index)) => visit.go_on(&preferences::path_after(id, form, None), Some((id.group(), index)), None),
         Ok(Found::ToOffer) => {
             let asked = if form.text("do") == "beside" { Asked::OneMore } else { Asked::Wishes };
-            visit.go_on(&wishes::path_after(id, form, Some(asked)), None, None)
+            visit.go_on(&preferences::path_after(id, form, Some(asked)), None, None)
         }
         Err(problem) => again(id, visit, query, Refused { problem, form }).await,
     }
@@ -56,7 +56,7 @@ async fn choose(id: ShowtimeId, caller: Caller, visit: Visit, query: &Query, for
 
 async fn fill_basket(desk: &Desk, shopper: Shopper<'_>, form: &Form) -> Result<Found, Problem> {
     let nothing = || Problem::new(Code::NothingChosen, "no seats were chosen").with("field", "quantity");
-    let wished = || Some(wishes::of_form(form)).filter(|wishes| wishes.quantity > 0).ok_or_else(nothing);
+    let wished = || Some(preferences::of_form(form)).filter(|wishes| wishes.quantity > 0).ok_or_else(nothing);
     let named = |labels: Vec<String>| if labels.is_empty() { Err(nothing()) } else { Ok(labels) };
     let accessible = !form.text("accessible").is_empty();
     let ticked = [form.all("seats"), form.all("add")].concat();
@@ -136,7 +136,7 @@ pub(super) async fn release(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Res
     let showtime = visit.showtime_of(id).await?;
     match patiently(|| desk.release_hold(caller, id, &form.key)).await {
         Ok(done) => {
-            let path = wishes::path_after(showtime, &form, None);
+            let path = preferences::path_after(showtime, &form, None);
             visit.go_on(&path, Some((id.group(), done.index)), Some(Confirmation::Released))
         }
         Err(problem) => again(showtime, visit, &Query::default(), Refused { problem, form: &form }).await,

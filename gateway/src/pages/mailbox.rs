@@ -1,11 +1,11 @@
 //! The mailbox of the demo. It has everybody's tickets, so only this machine may see it.
 
-use super::letter_frame::framed;
-use super::values::moment;
+use super::email_frame::framed;
+use super::view_models::moment;
 use super::visit::{FrameSettings, Visit};
 use crate::services::Desk;
-use crate::common::fault::Fault;
-use crate::http::answers::download;
+use crate::common::error::Fault;
+use crate::http::responses::download;
 use crate::http::problem::Problem;
 use axum::extract::{FromRequestParts, Path, State};
 use axum::response::Response;

@@ -3,12 +3,12 @@
 use super::about::{facts, way};
 use super::checkout::{notice_beside, offer_ways, pay_form};
 use super::form::Form;
-use super::order_money;
-use super::scene::bill_of;
-use super::values::{self, items, kinds, listed_at, money, order_number, secs_until, show};
+use super::order_payment;
+use super::showtime_context::bill_of;
+use super::view_models::{self, items, kinds, listed_at, money, order_number, secs_until, show};
 use super::visit::{FrameSettings, Visit, notice_of, patiently};
 use crate::services::{OrderHere, left_of};
-use crate::common::fault::no_such_order;
+use crate::common::error::no_such_order;
 use crate::http::extract::{Id, Query};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
@@ -103,7 +103,7 @@ pub(super) async fn order_page(
     refused: Option<(&Form, &Problem)>,
 ) -> Result<Response, Problem> {
     let (desk, is_leaving) = (visit.desk.clone(), matches!(opened, Opened::ToLeave));
-    let found = order_money::read(&visit, here, is_leaving).await?;
+    let found = order_payment::read(&visit, here, is_leaving).await?;
     // The provider may have had news.
     let order = found.as_ref().map_or_else(|| here.order.clone(), |found| Box::new(found.view.order.clone()));
     let here = &OrderHere { order, name: here.name.clone(), showtime: here.showtime.clone() };
@@ -118,7 +118,7 @@ pub(super) async fn order_page(
     let is_off = showtime.particulars().cancellation.is_some();
     if let Some(found) = found.as_ref().filter(|_| !is_off || order.state != State::PendingPayment) {
         let zone = bill.as_deref().and_then(|bill| bill.zone(showtime.info.venue));
-        unfinished = order_money::tell(&mut visit, found, zone, is_leaving).await;
+        unfinished = order_payment::tell(&mut visit, found, zone, is_leaving).await;
     }
     if let (Opened::Unsent(why), State::PendingPayment) = (&opened, order.state) {
         unfinished = Some(why.clone());
@@ -233,7 +233,7 @@ async fn passes(visit: &mut Visit, here: &OrderHere, opened: Opened) -> Vec<Pass
     };
     visit.details.ticket.marks = passes.iter().map(mark).collect();
     visit.details.ticket.link = code.map(|code| (desk.site().url(&short_link(&code)), code));
-    passes.into_iter().map(|pass| values::pass(pass, here)).collect()
+    passes.into_iter().map(|pass| view_models::pass(pass, here)).collect()
 }
 
 /// What tickets say besides their seats.
@@ -243,7 +243,7 @@ fn tell_of_tickets(visit: &mut Visit, OrderHere { order, showtime, .. }: &OrderH
     let Some(bill) = bill else { return };
     let doors_at = |minutes| Timestamp(showtime.starts_at().0.saturating_sub(u64::from(minutes) * 60_000));
     let doors = facts(bill).doors.filter(|minutes| *minutes > 0);
-    ticket.doors_at = doors.map(|minutes| values::moment(doors_at(minutes), bill.zone(showtime.info.venue)));
+    ticket.doors_at = doors.map(|minutes| view_models::moment(doors_at(minutes), bill.zone(showtime.info.venue)));
     visit.details.about.way = way(bill, showtime);
 }
 

@@ -1,7 +1,7 @@
 //! Error pages: what went wrong, and what to do next.
 
 use super::html::html;
-use super::turns::turns;
+use super::queue_banner::turns;
 use crate::services::Desk;
 use crate::http::language;
 use crate::http::problem::Problem;

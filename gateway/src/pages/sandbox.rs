@@ -1,7 +1,7 @@
 //! The page of the sandbox, which stands in for that of a payment provider.
 
 use super::form::Form;
-use super::values::{money, order_number};
+use super::view_models::{money, order_number};
 use super::visit::{FrameSettings, Visit, patiently};
 use crate::services::return_path;
 use crate::http::problem::Problem;

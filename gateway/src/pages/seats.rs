@@ -1,13 +1,13 @@
 //! The page on which seats are chosen.
 
 mod details;
-pub(super) mod wishes;
+pub(super) mod preferences;
 
 pub(super) use details::details;
 
 use super::form::Form;
-use super::scene::{Scene, pay_path_of};
-use super::values::{items, money, price_groups, secs_until};
+use super::showtime_context::{Scene, pay_path_of};
+use super::view_models::{items, money, price_groups, secs_until};
 use crate::services::Desk;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
@@ -95,7 +95,7 @@ pub(super) async fn view(
         },
         opened: scene.opened.iter().map(|seat| seat.0).collect(),
         asks_need: desk.asks_need(&scene.showtime).await?,
-        best: wishes::shown(scene, query, refused, max_seats),
+        best: preferences::shown(scene, query, refused, max_seats),
         hold: held.map(|hold| hold_view(scene, hold)),
         pay_href: pay_path_of(scene.showtime.id()),
         max_seats,

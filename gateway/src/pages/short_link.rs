@@ -8,7 +8,7 @@ use super::orders::{Opened, order_page, order_path};
 use super::tickets::{COOKIE, LINKS_MAX, TYPED_LEN_MAX, list, remembered};
 use super::visit::{Visit, patiently};
 use crate::services::Paper;
-use crate::http::answers::download;
+use crate::http::responses::download;
 use crate::http::extract::{Id, Query};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;

@@ -4,12 +4,12 @@
 //!   outside ─join─▶ in line ─▶ called ─claim─▶ seats ─hold─▶ seats held ─▶ checkout ─order─▶ /orders/{id}
 //! ```
 
-use super::asks::entry_path_of;
+use super::entry_requirements::entry_path_of;
 use super::form::Form;
 use super::orders::order_path;
-use super::scene::{Scene, as_of, bill_of, left, path_of, pay_path_of};
+use super::showtime_context::{Scene, as_of, bill_of, left, path_of, pay_path_of};
 use super::visit::{FrameSettings, Visit, is_passing, notice_of};
-use super::{checkout, lapse, line, seats, turns, values};
+use super::{checkout, expired_hold, queue, seats, queue_banner, view_models};
 use crate::services::is_unused;
 use crate::services::quantity;
 use crate::http::extract::{Id, Query};
@@ -78,7 +78,7 @@ async fn draw(
     let showtime = desk.mirror.showtime(id).await?;
     visit.about = Some(id);
     let bill = bill_of(&desk, &showtime).await;
-    let show = values::show(&showtime, bill.as_deref());
+    let show = view_models::show(&showtime, bill.as_deref());
     let status = showtime.status().await;
     visit.tell_of(&showtime, bill.as_deref());
     if showtime.particulars().cancellation.is_some() {
@@ -110,7 +110,7 @@ async fn draw(
     };
     let (status, standing, channel, opened, passes_line) = match seen.await {
         Ok(seen) => seen,
-        Err(problem) if is_passing(&problem) => return line::lost(visit, &showtime, show).await,
+        Err(problem) if is_passing(&problem) => return queue::lost(visit, &showtime, show).await,
         Err(problem) => return Err(problem),
     };
     let scene = Scene { showtime, status, bill, show, standing, channel, opened, passes_line, now: desk.clock.now() };
@@ -127,13 +127,13 @@ async fn draw(
     {
         return visit.go_on(&order_path(order.order), None, None);
     }
-    visit.note_queue(id, turns::is_under_way(&scene.standing));
+    visit.note_queue(id, queue_banner::is_under_way(&scene.standing));
     let held = scene.held();
     if let Some(hold) = held {
         scene.showtime.know_prices(hold.hold, &hold.places, hold.total).await;
     }
     let lapsed = match of_checkout {
-        Some((form, _)) if held.is_none() && visit.caller.is_some() => lapse::view(&visit, &scene, form).await,
+        Some((form, _)) if held.is_none() && visit.caller.is_some() => expired_hold::view(&visit, &scene, form).await,
         _ => None,
     };
     if desk.is_only_accessible_left(&scene.showtime, &scene.status).await {
@@ -159,8 +159,8 @@ async fn draw(
             (View::Seats(seats::view(&desk, &scene, held, query, form).await?), None)
         }
         _ => {
-            let (view, renew_after) = line::view(&desk, &scene, visit.caller).await?;
-            visit.details.line = line::details(&scene);
+            let (view, renew_after) = queue::view(&desk, &scene, visit.caller).await?;
+            visit.details.line = queue::details(&scene);
             // Nobody has anything here, so there is nothing to explain. Announcements may still have this address.
             let moved_to =
                 visit.details.line.new_sale.clone().filter(|path| path != "/" && is_unused(&scene.status.view));
@@ -208,7 +208,7 @@ fn without_hold(
     let Some(pay) = query.text("pay") else { return notice };
     details.loss = match checkout {
         _ if visit.caller.is_none() => Some(Loss::Cookies),
-        Some(form) => lapse::loss(form, scene.now),
+        Some(form) => expired_hold::loss(form, scene.now),
         // A page whose timer has run out says so.
         None => (pay == "late").then_some(Loss::Time),
     };

@@ -1,8 +1,8 @@
 //! All tickets of a visitor, and the lines in which they wait.
 
 use super::orders::keep_seconds;
-use super::scene::bill_of;
-use super::values::{money, show};
+use super::showtime_context::bill_of;
+use super::view_models::{money, show};
 use super::visit::{FrameSettings, Visit, patiently};
 use crate::services::{left_of, quantity};
 use crate::http::links::short_link;

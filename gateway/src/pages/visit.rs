@@ -2,8 +2,8 @@
 
 use super::html::html;
 use super::problem::fault_of;
-use super::turns::turns;
-use super::typed::TypedBefore;
+use super::queue_banner::turns;
+use super::saved_buyer::TypedBefore;
 use crate::services::Desk;
 use crate::common::shared_body::SharedBody;
 use crate::http::negotiation::takes_gzip;

@@ -2,7 +2,7 @@
 
 use crate::services::{Desk, Done, PICTURE, VenueChange};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::answers::{json, replayed};
+use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody, read_body};
 use crate::http::problem::Problem;
 use crate::cache::PictureName;

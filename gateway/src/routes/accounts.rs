@@ -2,10 +2,10 @@
 
 use super::orders::order_body;
 use crate::services::Desk;
-use crate::services::people::FactorName;
-use crate::common::fault::{Fault, out_of_bounds};
+use crate::services::identity::FactorName;
+use crate::common::error::{Fault, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::answers::json;
+use crate::http::responses::json;
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;

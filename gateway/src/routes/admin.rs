@@ -2,9 +2,9 @@
 //! their progress.
 
 use crate::services::Desk;
-use crate::http::answers::json;
+use crate::http::responses::json;
 use crate::http::extract::{Body, NoBody, Query};
-use crate::http::overview::cluster_body;
+use crate::http::cluster_overview::cluster_body;
 use crate::http::problem::Problem;
 use axum::extract::{Path, State};
 use axum::response::Response;

@@ -3,7 +3,7 @@
 use super::showtimes::describe;
 use crate::services::{Desk, NewStart};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::answers::{json, replayed};
+use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id};
 use crate::http::problem::Problem;
 use crate::tokens::Caller;

@@ -2,7 +2,7 @@
 
 use crate::services::{AreaNow, Desk};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::answers::{json, replayed};
+use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id};
 use crate::http::problem::Problem;
 use crate::tokens::Caller;
@@ -10,7 +10,7 @@ use axum::extract::State;
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
-use vestibule_api::bodies::kept_back::{AreaChange, AreaFigures, AreaList};
+use vestibule_api::bodies::blocked::{AreaChange, AreaFigures, AreaList};
 use vestibule_engine::ShowtimeId;
 
 /// `GET /showtimes/{id}/areas`

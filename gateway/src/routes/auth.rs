@@ -1,10 +1,10 @@
 //! Guests, and the public keys.
 
 use crate::services::Desk;
-use crate::common::fault::{Fault, TokenFault};
+use crate::common::error::{Fault, TokenFault};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::answers::json;
-use crate::http::answers::json_bytes;
+use crate::http::responses::json;
+use crate::http::responses::json_bytes;
 use crate::http::extract::NoBody;
 use crate::http::problem::Problem;
 use crate::tokens::{Caller, Grant};

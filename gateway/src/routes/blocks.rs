@@ -2,7 +2,7 @@
 
 use crate::services::{Desk, seat_ids};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::answers::{json, replayed};
+use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id};
 use crate::http::problem::Problem;
 use crate::tokens::Caller;
@@ -11,7 +11,7 @@ use axum::response::Response;
 use http::StatusCode;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use vestibule_api::bodies::kept_back::{BlockBody, BlockInput, BlockList, SeatsNamed, UnblockInput};
+use vestibule_api::bodies::blocked::{BlockBody, BlockInput, BlockList, SeatsNamed, UnblockInput};
 use vestibule_engine::{SeatId, ShowtimeId};
 
 /// `GET /showtimes/{id}/blocks`

@@ -3,7 +3,7 @@
 use super::orders::order_body;
 use crate::services::{Desk, OrderSearch};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::answers::{json, replayed};
+use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::links::place_link;
 use crate::http::problem::Problem;
@@ -12,7 +12,7 @@ use axum::extract::State;
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
-use vestibule_api::bodies::line::LinkBody;
+use vestibule_api::bodies::queue::LinkBody;
 use vestibule_api::bodies::orders::{OrderChange, OrderList};
 use vestibule_api::time::Time;
 use vestibule_api::words::order_state;

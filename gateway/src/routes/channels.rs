@@ -1,7 +1,7 @@
 //! Channels: codes that open them.
 
 use crate::services::Desk;
-use crate::http::answers::json;
+use crate::http::responses::json;
 use crate::http::extract::{Id, OptionalBody};
 use crate::http::problem::Problem;
 use crate::tokens::Caller;
@@ -9,7 +9,7 @@ use axum::extract::{Path, State};
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
-use vestibule_api::bodies::kept_back::{CodeBody, CodeInput};
+use vestibule_api::bodies::blocked::{CodeBody, CodeInput};
 use vestibule_api::time::Time;
 use vestibule_engine::ShowtimeId;
 

@@ -1,10 +1,10 @@
 //! Drafts: `POST /showtimes` with `draft`, and the calls that change one.
 
-use super::paging::page;
+use super::pagination::page;
 use crate::services::{Crowd, Desk, Done, Draft, DraftChange, Gap, Named, Outline, SaleChange};
-use crate::common::fault::no_such_event;
+use crate::common::error::no_such_event;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::answers::{json, replayed};
+use crate::http::responses::{json, replayed};
 use crate::http::etag::{expected_version, with_version};
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::problem::Problem;

@@ -1,10 +1,10 @@
 //! Who may take part in a sale.
 
 use crate::services::Desk;
-use crate::services::people::Shown;
-use crate::common::fault::out_of_bounds;
+use crate::services::identity::Shown;
+use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::answers::json;
+use crate::http::responses::json;
 use crate::http::extract::{Body, Id, OptionalBody};
 use crate::http::problem::Problem;
 use crate::tokens::Caller;

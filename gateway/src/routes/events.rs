@@ -3,7 +3,7 @@
 use crate::services::{Desk, EventChange};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::shared_body::SharedBody;
-use crate::http::answers::{json, replayed};
+use crate::http::responses::{json, replayed};
 use crate::http::etag::{expected_version, with_version};
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::problem::Problem;

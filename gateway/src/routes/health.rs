@@ -1,7 +1,7 @@
 //! Health checks and metrics.
 
 use crate::services::Desk;
-use crate::http::answers::json;
+use crate::http::responses::json;
 use crate::http::problem::Problem;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};

@@ -2,7 +2,7 @@
 
 use crate::services::{Desk, Done, HeldHere, SeatRequest};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::answers::{json, replayed};
+use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::problem::Problem;
 use crate::http::session::{KeptCodes, seen_cookie};

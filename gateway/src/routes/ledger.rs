@@ -3,7 +3,7 @@
 use super::reports::{file, kind, slug};
 use crate::services::{Desk, Ledger, Payout, Span, kind_of, reference_of, way_of};
 use crate::common::spreadsheet::export_text;
-use crate::http::answers::json;
+use crate::http::responses::json;
 use crate::http::extract::{Query, read_body};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;

@@ -1,7 +1,7 @@
 //! OAuth 2 and OpenID Connect for programs.
 
 use crate::services::Desk;
-use crate::http::answers::json;
+use crate::http::responses::json;
 use crate::http::extract::read_body;
 use crate::http::problem::Problem;
 use crate::http::session::bearer;

@@ -1,9 +1,9 @@
 //! Orders, their passes and their refunds.
 
 use crate::services::{Desk, OrderHere, Part, Repayment};
-use crate::common::fault::no_such_hold;
+use crate::common::error::no_such_hold;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::answers::{json, replayed};
+use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;

@@ -1,7 +1,7 @@
 //! Shows what would be made from a file: a seating plan, or a seat list from a box office.
 
 use crate::services::{Desk, VenueFile, understand};
-use crate::http::answers::json_bytes;
+use crate::http::responses::json_bytes;
 use crate::http::extract::{Query, read_body};
 use crate::http::problem::Problem;
 use crate::tokens::Caller;

@@ -1,9 +1,9 @@
 //! The line, for buyers.
 
 use crate::services::{Desk, Done, Proof, Queued};
-use crate::common::fault::{Fault, no_such_ticket};
+use crate::common::error::{Fault, no_such_ticket};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::answers::{aged, json, json_bytes, replayed};
+use crate::http::responses::{aged, json, json_bytes, replayed};
 use crate::http::extract::{Id, NoBody};
 use crate::http::links::place_link;
 use crate::http::problem::Problem;
@@ -13,7 +13,7 @@ use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, HeaderValue, StatusCode};
 use std::sync::Arc;
 use vestibule_api::bodies::draw::{DrawBody, ReceiptBody};
-use vestibule_api::bodies::line::{AdmissionGrant, LinkBody, TicketBody};
+use vestibule_api::bodies::queue::{AdmissionGrant, LinkBody, TicketBody};
 use vestibule_api::media::Media;
 use vestibule_api::time::Time;
 use vestibule_engine::{ShowtimeId, TicketId, Timestamp};

@@ -2,8 +2,8 @@
 
 use crate::services::{COMPARED_MAX, Desk, Guests, ShowDemand};
 use crate::common::spreadsheet::{Kind, Table, export_text};
-use crate::common::zones;
-use crate::http::answers::json;
+use crate::common::time_zones;
+use crate::http::responses::json;
 use crate::http::extract::{Id, Query};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;
@@ -99,7 +99,7 @@ pub(super) async fn compare(
     let name = slug(&format!(
         "{} {}",
         export_text("figures", "file", language),
-        zones::day(desk.clock.now(), &zones::named(None))
+        time_zones::day(desk.clock.now(), &time_zones::named(None))
     ));
     file(&desk, move || ShowDemand::table(&found, language), kind, &name).await
 }
@@ -218,7 +218,7 @@ pub(super) fn kind(query: &Query) -> Result<Option<Kind>, Problem> {
 async fn name_of(desk: &Desk, export: &str, language: Language, showtime: &Showtime) -> String {
     let (what, info) = (export_text(export, "file", language), &showtime.info);
     let named = desk.on_the_bill(info.event).await.ok().and_then(|bill| {
-        let at = zones::local(showtime.starts_at(), &zones::named(bill.zone(info.venue)))?;
+        let at = time_zones::local(showtime.starts_at(), &time_zones::named(bill.zone(info.venue)))?;
         let title: String = bill.event.details.title.chars().take(TITLE_LEN_MAX).collect();
         Some(format!("{title} {} {:02}{:02}", at.date(), at.hour(), at.minute()))
     });

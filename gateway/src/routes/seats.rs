@@ -1,7 +1,7 @@
 //! The seats, for buyers.
 
 use crate::services::Desk;
-use crate::http::asker::Asker;
+use crate::http::optional_caller::Asker;
 use crate::http::extract::{Id, Query};
 use crate::http::negotiation::media_asked;
 use crate::http::problem::Problem;

@@ -2,11 +2,11 @@
 
 use super::accounts::user_body;
 use crate::services::Desk;
-use crate::services::people::Entered;
-use crate::common::fault::Fault;
+use crate::services::identity::Entered;
+use crate::common::error::Fault;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::account_cookies::arrival;
-use crate::http::answers::json;
+use crate::http::responses::json;
 use crate::http::extract::Body;
 use crate::http::problem::Problem;
 use crate::tokens::Caller;

@@ -2,7 +2,7 @@
 
 use crate::services::Desk;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::answers::{json, replayed};
+use crate::http::responses::{json, replayed};
 use crate::http::extract::{Id, NoBody};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;

@@ -2,9 +2,9 @@
 
 use super::drafts;
 use crate::services::{Answers, Crowd, Desk, Draft, NewShowtime, OwnGroup, SaleChange, Settings};
-use crate::common::fault::no_such_event;
+use crate::common::error::no_such_event;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::answers::{aged, json, json_bytes, replayed};
+use crate::http::responses::{aged, json, json_bytes, replayed};
 use crate::http::etag::expected_version;
 use crate::http::extract::{Body, Id, OptionalBody, read_body, read_json};
 use crate::http::problem::Problem;

@@ -2,10 +2,10 @@
 
 use super::sessions::ACCESS_SECS;
 use crate::services::Desk;
-use crate::services::people::{HouseRow, KeyId, NewKey};
-use crate::common::fault::{Fault, no_such_showtime, out_of_bounds};
+use crate::services::identity::{HouseRow, KeyId, NewKey};
+use crate::common::error::{Fault, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::answers::json;
+use crate::http::responses::json;
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::language::ReaderLanguage;
 use crate::http::problem::Problem;

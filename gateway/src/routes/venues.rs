@@ -1,10 +1,10 @@
 //! Venues and their layouts.
 
-use super::paging::page;
+use super::pagination::page;
 use crate::services::{Desk, NewVenue, text_of};
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::answers::json;
-use crate::http::answers::replayed;
+use crate::http::responses::json;
+use crate::http::responses::replayed;
 use crate::http::extract::{Id, Query, read_body, read_json};
 use crate::http::negotiation::media_asked;
 use crate::http::problem::Problem;

@@ -2,9 +2,9 @@
 
 use crate::services::Desk;
 use crate::services::{EndpointChange, LaneName, Logged};
-use crate::common::fault::out_of_bounds;
+use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::answers::{json, replayed};
+use crate::http::responses::{json, replayed};
 use crate::http::dead_letters::dead_letters_body;
 use crate::http::extract::{Body, NoBody, OptionalBody};
 use crate::http::problem::Problem;

@@ -1,12 +1,12 @@
 //! The outermost layer: every request and every response passes it.
 
 use super::cors::{Cors, Sharing};
-use super::head::{head_too_large, is_too_long};
-use super::limits::{Limits, Subjects, limit, peer_of};
-use super::protect::{protect, protect_status};
+use super::header_limits::{head_too_large, is_too_long};
+use super::rate_limit::{Limits, Subjects, limit, peer_of};
+use super::security_headers::{protect, protect_status};
 use super::request_id::{REQUEST_ID, RequestIds};
-use super::reserve::Reserve;
-use super::slots::Slots;
+use super::reserved_slots::Reserve;
+use super::load_shed::Slots;
 use crate::services::Desk;
 use crate::common::metrics::{Answers, Full};
 use crate::http::problem::Problem;

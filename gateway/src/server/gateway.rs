@@ -1,15 +1,15 @@
 //! The gateway as the outside sees it.
 
 use super::edge::Edge;
-use super::limits::Limits;
-use super::limits::Proxies;
+use super::rate_limit::Limits;
+use super::rate_limit::Proxies;
 use super::router::router;
 use crate::services::{Desk, bring_rounds};
 use crate::drand::Sources;
 use crate::common::config::GatewayConfig;
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use crate::common::site::Site;
-use crate::http::origin::NotAnOrigin;
+use crate::http::csrf::NotAnOrigin;
 use axum::Router;
 use parking_lot::Mutex;
 use sha2::{Digest, Sha256};

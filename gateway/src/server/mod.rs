@@ -6,23 +6,23 @@
 //! with `crowds`. `connection`: accepts connections,
 //! bounds what each may cost, and closes them without losing a response.
 
-mod at_once;
+mod fast_path;
 mod connection;
 mod cors;
-mod crowds;
+mod traffic_settings;
 mod edge;
 mod gateway;
-mod head;
-mod limits;
-mod people;
-mod protect;
+mod header_limits;
+mod rate_limit;
+mod identity;
+mod security_headers;
 mod request_id;
-mod reserve;
+mod reserved_slots;
 mod router;
-mod shown;
-mod slots;
+mod credential;
+mod load_shed;
 
 pub use connection::serve;
 pub use gateway::{Gateway, GatewayError, OrganizerToken};
-pub use people::OldKeys;
+pub use identity::OldKeys;
 pub use router::{duties, rights};

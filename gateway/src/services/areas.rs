@@ -1,8 +1,8 @@
 //! Areas for standing: how many places each has in one showtime, and how many of them are kept back.
 
-use super::done::{Conclude, Done};
+use super::write_result::{Conclude, Done};
 use super::state::Desk;
-use crate::common::fault::{Fault, no_such_showtime};
+use crate::common::error::{Fault, no_such_showtime};
 use crate::common::idempotency::IdempotencyKey;
 use crate::tokens::Caller;
 use vestibule_cluster::Consistency;

@@ -5,7 +5,7 @@
 
 use super::state::Desk;
 use crate::drand::{Chain, Sources};
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Weak;
 use std::time::Duration;

@@ -1,12 +1,12 @@
 //! The box office: organisers find orders of their house, and help the buyers.
 
-use super::done::{Conclude, Done};
+use super::write_result::{Conclude, Done};
 use super::orders::{OrderHere, ordered};
-use super::seat_words;
+use super::seat_notation;
 use super::state::Desk;
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use crate::common::idempotency::IdempotencyKey;
-use crate::common::typed;
+use crate::common::validation;
 use crate::cache::OnTheBill;
 use crate::tokens::{Caller, PlaceGrant};
 use futures::stream::{self, StreamExt, TryStreamExt};
@@ -145,7 +145,7 @@ impl Desk {
         };
         let in_showtime = async |id: ShowtimeId| {
             let showtime = self.mirror.showtime(id).await.ok()?;
-            let seats = seat_words::find(text, &showtime.layout);
+            let seats = seat_notation::find(text, &showtime.layout);
             Some(seats).filter(|seats| seats.len() <= SEATS_MEANT_MAX).map(|seats| (id, seats))
         };
         let mut meant = Vec::new();
@@ -204,8 +204,8 @@ impl Desk {
         key: &IdempotencyKey,
     ) -> Result<Done<OrderHere>, Fault> {
         let organiser = caller.organiser()?;
-        let email = email.map(typed::address).transpose()?;
-        let name = name.map(typed::buyer).transpose()?;
+        let email = email.map(validation::address).transpose()?;
+        let name = name.map(validation::buyer).transpose()?;
         let (before, _) = self.see_bought(caller, id).await?;
         let mut changed = None;
         if let Some(email) = email {

@@ -1,7 +1,7 @@
 //! Events and their showtimes, as everybody sees them.
 
 use super::state::Desk;
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use crate::cache::{Calendar, EventsFound, OnTheBill, read_event};
 use crate::tokens::Caller;
 use std::sync::Arc;

@@ -1,8 +1,8 @@
 //! Channels: seats reserved for people who have a code, or who work for the house.
 
 use super::state::Desk;
-use crate::common::fault::{Fault, out_of_bounds};
-use crate::common::typed::check_line;
+use crate::common::error::{Fault, out_of_bounds};
+use crate::common::validation::check_line;
 use crate::cache::Showtime;
 use crate::tokens::Caller;
 use vestibule_engine::{SeatId, ShowtimeId, Timestamp};

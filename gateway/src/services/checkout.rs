@@ -1,13 +1,13 @@
 //! Makes an order from a hold.
 
-use super::done::{Conclude, Done};
+use super::write_result::{Conclude, Done};
 use super::orders::OrderHere;
 use super::orders::ordered;
 use super::payments::payment_id;
 use super::state::Desk;
-use crate::common::fault::{Fault, no_such_hold};
+use crate::common::error::{Fault, no_such_hold};
 use crate::common::idempotency::IdempotencyKey;
-use crate::common::typed;
+use crate::common::validation;
 use crate::cache::Fact;
 use crate::tokens::Caller;
 use vestibule_cluster::{Applied, CallError};
@@ -27,7 +27,7 @@ impl Desk {
         key: &IdempotencyKey,
     ) -> Result<Done<OrderHere>, Fault> {
         key.required()?;
-        let (email, name) = (typed::address(email)?, name.map(typed::buyer).transpose()?);
+        let (email, name) = (validation::address(email)?, name.map(validation::buyer).transpose()?);
         let caller = self.acting(caller, vestibule_engine::Thing::Hold(hold)).await?;
         let user = self.buyer_of_hold(caller, hold).await?;
         self.must_be_payable(hold).await?;

@@ -1,7 +1,7 @@
 //! What operators see of relays: how far each sink has come, and what could not be delivered. They retry it or drop it.
 
 use super::state::Desk;
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use futures::future::{join_all, try_join_all};
 use std::collections::BTreeMap;
 use std::fmt;

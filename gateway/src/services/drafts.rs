@@ -3,15 +3,15 @@
 //!
 //! A draft has the id that its showtime will have, unless that gets another group for itself. The directory stores the [`Outline`] as text, and does not read it.
 
-use super::crowd::Crowd;
-use super::done::{Conclude, Done};
+use super::expected_demand::Crowd;
+use super::write_result::{Conclude, Done};
 use super::events::check_details;
-use super::outline::{AccessibleHours, Gap, Outline};
+use super::draft_outline::{AccessibleHours, Gap, Outline};
 use super::overlap::Named;
-use super::selling::{Scheduling, prices_of};
-use super::settings::SaleChange;
+use super::provisioning::{Scheduling, prices_of};
+use super::sale_settings::SaleChange;
 use super::state::Desk;
-use crate::common::fault::{Fault, no_such_showtime, out_of_bounds};
+use crate::common::error::{Fault, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::{IdempotencyKey, step};
 use crate::cache::Layout;
 use crate::tokens::{Caller, Organiser};

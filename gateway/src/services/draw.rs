@@ -2,7 +2,7 @@
 
 use super::state::Desk;
 use crate::drand::Chain;
-use crate::common::fault::{Fault, no_such_showtime};
+use crate::common::error::{Fault, no_such_showtime};
 use crate::cache::Showtime;
 use crate::tokens::Caller;
 use std::sync::Arc;

@@ -1,10 +1,10 @@
 //! Organisers make, change and delete the events of their house.
 
-use super::done::{Conclude, Done};
+use super::write_result::{Conclude, Done};
 use super::state::Desk;
-use crate::common::fault::{Fault, no_such_event};
+use crate::common::error::{Fault, no_such_event};
 use crate::common::idempotency::IdempotencyKey;
-use crate::common::typed::{check_line, check_lines, check_name};
+use crate::common::validation::{check_line, check_lines, check_name};
 use crate::tokens::Caller;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{

@@ -11,9 +11,9 @@ pub(crate) use basket::{Found, Shopper, best_of};
 pub(crate) use offers::{Reason, Wishes};
 
 use super::channels::Channel;
-use super::done::{Conclude, Done};
+use super::write_result::{Conclude, Done};
 use super::state::Desk;
-use crate::common::fault::{Fault, no_such_hold, no_such_showtime};
+use crate::common::error::{Fault, no_such_hold, no_such_showtime};
 use crate::common::idempotency::IdempotencyKey;
 use crate::cache::{Fact, Layout, Showtime};
 use crate::tokens::{Caller, Grant};

@@ -1,12 +1,12 @@
 //! The books of a house: all money that moved in a span of days, what is still owed, and a provider's payouts beside them.
 
-use super::paying_back::{OFFSET, Repayment};
+use super::refund_processing::{OFFSET, Repayment};
 use super::state::Desk;
 use super::venues::time_zone;
-use crate::common::fault::{Fault, out_of_bounds};
+use crate::common::error::{Fault, out_of_bounds};
 use crate::common::spreadsheet::{Cell, Table, export_text, headers};
-use crate::common::typed::order_number;
-use crate::common::zones;
+use crate::common::validation::order_number;
+use crate::common::time_zones;
 use crate::tokens::Caller;
 use bytes::Bytes;
 use futures::stream::{self, StreamExt, TryStreamExt};
@@ -138,9 +138,9 @@ impl Ledger {
 
     /// As a table for a file, in the words of the page.
     pub(crate) fn table(&self, language: Language) -> Table {
-        let (zone, mut words) = (zones::named(Some(&self.zone)), BTreeMap::new());
+        let (zone, mut words) = (time_zones::named(Some(&self.zone)), BTreeMap::new());
         let rows = self.lines.iter().map(|line| {
-            let (local, kind) = (zones::local(line.at, &zone).unwrap_or_default(), kind_of(line));
+            let (local, kind) = (time_zones::local(line.at, &zone).unwrap_or_default(), kind_of(line));
             let mut sums = WaySums::default();
             sums.add(line);
             let title = self.titles.get(&line.showtime).cloned().unwrap_or_else(|| line.showtime.to_string());
@@ -184,13 +184,13 @@ impl Desk {
             Some(name) => time_zone(name)?,
             None => self.zone_of(house).await?.unwrap_or_else(|| "UTC".to_owned()),
         };
-        let zone = zones::named(Some(&name));
-        let to = span.to.unwrap_or_else(|| zones::day(self.clock.now(), &zone));
+        let zone = time_zones::named(Some(&name));
+        let to = span.to.unwrap_or_else(|| time_zones::day(self.clock.now(), &zone));
         let from = span.from.unwrap_or(to.first_of_month());
         if from > to {
             return Err(out_of_bounds("from", "it is after the last day"));
         }
-        let begin = |day: Date| zones::instant(day.at(0, 0, 0, 0), &zone);
+        let begin = |day: Date| time_zones::instant(day.at(0, 0, 0, 0), &zone);
         let until =
             to.tomorrow().ok().and_then(begin).unwrap_or(Timestamp(if to.year() < 1971 { 0 } else { u64::MAX }));
         let mut lines = self.ledger_lines(house, begin(from).unwrap_or_default(), until).await?;
@@ -204,7 +204,7 @@ impl Desk {
     async fn title_of(&self, id: ShowtimeId) -> Option<(ShowtimeId, String)> {
         let showtime = self.mirror.showtime(id).await.ok()?;
         let bill = self.on_the_bill(showtime.info.event).await.ok()?;
-        let starts = zones::local(showtime.starts_at(), &zones::named(bill.zone(showtime.info.venue)))?;
+        let starts = time_zones::local(showtime.starts_at(), &time_zones::named(bill.zone(showtime.info.venue)))?;
         Some((id, format!("{}, {}", bill.event.details.title, starts.strftime("%Y-%m-%d %H:%M"))))
     }
 
@@ -290,7 +290,7 @@ impl Desk {
     pub(crate) async fn compare_payout(&self, caller: Caller, file: Bytes) -> Result<Payout, Fault> {
         let house = caller.organiser()?.organisation()?;
         let rows = self.file_work.run(move || payout::read(&file)).await?.map_err(Fault::BadFile)?;
-        let days = || rows.iter().filter_map(|row| zones::instant(row.day?.at(0, 0, 0, 0), &zones::named(None)));
+        let days = || rows.iter().filter_map(|row| time_zones::instant(row.day?.at(0, 0, 0, 0), &time_zones::named(None)));
         let from = days().min().map_or(Timestamp(0), |first| Timestamp(first.0.saturating_sub(PAYOUT_MARGIN.0)));
         let until = days().max().map_or(Timestamp(u64::MAX), |last| last + PAYOUT_MARGIN);
         let ledger = self.ledger_lines(house, from, until).await?;

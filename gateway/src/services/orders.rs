@@ -1,8 +1,8 @@
 //! Orders: finding them, and canceling them.
 
-use super::done::{Conclude, Done};
+use super::write_result::{Conclude, Done};
 use super::state::Desk;
-use crate::common::fault::{Fault, no_such_order};
+use crate::common::error::{Fault, no_such_order};
 use crate::common::idempotency::IdempotencyKey;
 use crate::cache::{Fact, Showtime};
 use crate::tokens::Caller;

@@ -3,7 +3,7 @@
 //! If a new one replaces another, that sale ends, and its buyers keep their seats: the new sale begins without them.
 
 use super::state::Desk;
-use crate::common::fault::{Fault, out_of_bounds};
+use crate::common::error::{Fault, out_of_bounds};
 use crate::cache::Showtime;
 use crate::tokens::Caller;
 use vestibule_cluster::Consistency;

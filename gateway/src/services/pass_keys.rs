@@ -1,7 +1,7 @@
 //! The keys that sign the codes of passes.
 
 use super::state::Desk;
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use vestibule_engine::PassKey;
 use vestibule_notifications::passes::{PassKeys, stored_pass_keys};
 

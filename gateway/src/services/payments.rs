@@ -1,10 +1,10 @@
 //! Payments: each is opened in the engine, made by the provider, and recorded. Here are the cards that are charged at once.
 
-use super::done::{Conclude, Done};
+use super::write_result::{Conclude, Done};
 use super::orders::OrderHere;
 use super::state::Desk;
 use crate::common::config::PROVIDER_CALL_MAX;
-use crate::common::fault::{Fault, unexpected};
+use crate::common::error::{Fault, unexpected};
 use crate::common::idempotency::{IdempotencyKey, digest};
 use crate::cache::Fact;
 use crate::tokens::Caller;

@@ -1,7 +1,7 @@
 //! Tells the cluster of whom this gateway hears.
 
 use super::state::Desk;
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use crate::presence::{Heard, Whereabouts};
 use futures::future::join_all;
 use futures::stream::{self, StreamExt};

@@ -1,7 +1,7 @@
 //! The accounts at payment providers, and what all calls to them have in common.
 
 use super::state::Desk;
-use crate::common::fault::{Fault, no_such_order};
+use crate::common::error::{Fault, no_such_order};
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{
@@ -93,7 +93,7 @@ impl Desk {
     pub(super) async fn transact(&self, order: OrderId, command: ShardCommand) -> Result<Transaction, Fault> {
         match self.cluster.shard(order.group(), RequestId(self.ids.draw()), command).await?.outcome()? {
             Outcome::Transacted { transaction } => Ok(*transaction),
-            other => Err(crate::common::fault::unexpected(&other)),
+            other => Err(crate::common::error::unexpected(&other)),
         }
     }
 

@@ -8,12 +8,12 @@
 //!                                └─▶ refund?  ──returns, refund─▶ RecordRefund, or it is pending
 //! ```
 
-use super::paying_back::Route;
-use super::polling::Aim;
-use super::schedule;
+use super::refund_processing::Route;
+use super::payment_polling::Aim;
+use super::poll_schedule;
 use super::state::Desk;
 use crate::common::config::PROVIDER_CALL_MAX;
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use crate::common::metrics::Reconciled;
 use futures::stream::{self, FuturesUnordered, StreamExt};
 use std::collections::{BTreeMap, BTreeSet};
@@ -136,11 +136,11 @@ impl Desk {
         }
         // While the settings are being changed, another gateway may have the account.
         let is_ours = known.is_none_or(|known| self.account_named(&known.way).is_some());
-        let until = schedule::payment(&view.order, page, page.map_or(begun_at, |page| page.begun_at), now);
+        let until = poll_schedule::payment(&view.order, page, page.map_or(begun_at, |page| page.begun_at), now);
         if is_ours && !self.take_look(view, id, until).await? {
             return Ok(None);
         }
-        let is_over = page.is_some_and(|page| schedule::is_over(&view.order, page, now));
+        let is_over = page.is_some_and(|page| poll_schedule::is_over(&view.order, page, now));
         self.poll_payment(view, id, if is_over { Aim::End } else { Aim::Learn }, PROVIDER_CALL_MAX).await
     }
 
@@ -149,7 +149,7 @@ impl Desk {
             return Ok(None);
         }
         let is_pending = view.dealings.get(due.refund).is_some_and(|it| it.state == TransactionState::Pending);
-        if !self.take_look(view, due.refund, schedule::refund(due.from, is_pending, self.clock.now())).await? {
+        if !self.take_look(view, due.refund, poll_schedule::refund(due.from, is_pending, self.clock.now())).await? {
             return Ok(None);
         }
         self.pay_refund(view, due).await

@@ -1,10 +1,10 @@
 //! Refunds by the organiser, with or without taking places back.
 
-use super::done::{Conclude, Done};
+use super::write_result::{Conclude, Done};
 use super::holds::{SeatRequest, seat_ids};
 use super::orders::{OrderHere, ordered};
 use super::state::Desk;
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use crate::common::idempotency::IdempotencyKey;
 use crate::cache::Layout;
 use crate::tokens::Caller;

@@ -1,7 +1,7 @@
 //! The sandbox at this gateway. Its state is the memos of its transactions, so every gateway finds it.
 
 use super::state::Desk;
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 use vestibule_cluster::seams::Clock;

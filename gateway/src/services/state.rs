@@ -1,16 +1,16 @@
 //! The desk itself: all that the use cases work with.
 
 use super::due_groups::DueGroups;
-use super::operators::Operators;
-use super::people_state::People;
-use super::post_state::Post;
+use super::admin_client::Operators;
+use super::identity_state::People;
+use super::notification_state::Post;
 use super::provider_state::Providers;
-use super::standings::Standings;
+use super::buyer_state_cache::Standings;
 use crate::common::blocking::Heavy;
 use crate::common::clock::CommonClock;
 use crate::common::config::{GatewayConfig, HeavyWork};
 use crate::common::metrics::Metrics;
-use crate::common::returns::Returns;
+use crate::common::retry_after::Returns;
 use crate::common::site::Site;
 use crate::common::streams::Streams;
 use crate::cache::{Catalogue, Glances, Mirror, Pictures, Playbill, PreparedPages};

@@ -1,10 +1,10 @@
 //! Reads seating plans and seat lists, and makes venues from them.
 
-use super::done::{Conclude, Done};
+use super::write_result::{Conclude, Done};
 use super::state::Desk;
-use crate::common::fault::{Fault, unexpected};
+use crate::common::error::{Fault, unexpected};
 use crate::common::idempotency::{IdempotencyKey, step};
-use crate::common::typed::{check_line, check_name};
+use crate::common::validation::{check_line, check_name};
 use crate::tokens::Caller;
 use jiff::tz::TimeZoneDatabase;
 use serde::Deserialize;

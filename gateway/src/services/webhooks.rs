@@ -1,8 +1,8 @@
 //! The endpoints of a house for webhooks, and what was sent to them.
 
-use super::done::{Conclude, Done};
+use super::write_result::{Conclude, Done};
 use super::state::Desk;
-use crate::common::fault::{Fault, out_of_bounds};
+use crate::common::error::{Fault, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::tokens::Caller;
 use futures::future::try_join_all;

@@ -1,6 +1,6 @@
 //! Who asks, and what their token lets them do.
 
-use crate::common::fault::{Fault, no_such_ticket};
+use crate::common::error::{Fault, no_such_ticket};
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_engine::{OrganisationId, Role, ShowtimeId, TicketId, TicketNumber, UserId};
 

@@ -1,14 +1,14 @@
 //! Makes and checks tokens, with the keys that all gateways share.
 
-use super::believed::Keys;
+use super::verified_cache::Keys;
 use super::caller::{Caller, Grant};
 use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, TICKET, mark};
-use super::ring::{KeyRing, make_keys, set_of};
+use super::key_ring::{KeyRing, make_keys, set_of};
 use super::verify::{LIFE_SECS_MAX, TOKEN_LEN_MAX, Verified, believe, verify};
 use crate::common::blocking::Heavy;
 use crate::common::config::GatewayConfig;
-use crate::common::fault::{Fault, TokenFault};
-use crate::common::flights::Flights;
+use crate::common::error::{Fault, TokenFault};
+use crate::common::single_flight::Flights;
 use parking_lot::RwLock;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};

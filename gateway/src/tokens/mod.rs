@@ -20,14 +20,14 @@
 //! `issuer`: loads the keys, and makes tokens. `people`: those of accounts, programs and operators.
 //! `place_codes`: short links to a place in a queue.
 
-mod believed;
+mod verified_cache;
 mod caller;
 mod claims;
-mod codes;
+mod channel_codes;
 mod issuer;
-mod people;
+mod identity;
 mod place_codes;
-mod ring;
+mod key_ring;
 mod verify;
 
 pub(crate) use caller::{Caller, Grant, Organiser, Staff, Via};

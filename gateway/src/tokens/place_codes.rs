@@ -5,7 +5,7 @@
 
 use super::caller::{Caller, Grant};
 use super::issuer::PlaceGrant;
-use super::ring::KeyRing;
+use super::key_ring::KeyRing;
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::hmac;
 use base64::Engine;

@@ -2,8 +2,8 @@
 
 use super::caller::{Caller, Grant, Staff, Via};
 use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, SIGNED_IN, STAFF, TICKET};
-use super::ring::{KeyRing, PublicKey};
-use crate::common::fault::TokenFault;
+use super::key_ring::{KeyRing, PublicKey};
+use crate::common::error::TokenFault;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use serde::Deserialize;

@@ -1,7 +1,7 @@
 //! Accounts, and their sessions on two gateways.
 
-use crate::support::people::{PASSWORD, Person};
-use crate::support::post::Post;
+use crate::support::identity::{PASSWORD, Person};
+use crate::support::notifications::Post;
 use crate::support::shop::{DAY, HOUR, MINUTE, SECOND};
 use http::StatusCode;
 use serde_json::{Value::Null, json};

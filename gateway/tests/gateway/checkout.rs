@@ -2,7 +2,7 @@
 
 use crate::support::World;
 use crate::support::browser::{Browser, ORIGIN, Page};
-use crate::turns::live_through;
+use crate::queue_pages::live_through;
 use serde_json::json;
 
 const TYPED: [(&str, &str); 3] = [("name", "Ann Ó Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];

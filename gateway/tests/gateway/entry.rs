@@ -1,7 +1,7 @@
 //! Who may take part in a sale.
 
-use crate::support::people::PASSWORD;
-use crate::support::post::Post;
+use crate::support::identity::PASSWORD;
+use crate::support::notifications::Post;
 use crate::support::shop::{HOUR, text};
 use serde_json::{Value, Value::Null, json};
 
@@ -86,7 +86,7 @@ async fn work_counts_for_who_was_asked_for_it_and_for_a_while() {
     let post = Post::open().await;
     let (world, (show, join)) = (&post.world, sale(&post, "fifo", json!({"proofOfWork": true})).await);
     let (ann, bob) = (world.guest().await, world.guest().await);
-    let solved = vestibule_auth::work::solve(&world.ok(&ann, &format!("GET {show}/challenge"), Null).await).unwrap();
+    let solved = vestibule_auth::proof_of_work::solve(&world.ok(&ann, &format!("GET {show}/challenge"), Null).await).unwrap();
     let pass =
         async |token: &str| world.api(token, &format!("POST {show}/entry"), json!({"altcha": solved})).await.status;
     assert_eq!(world.result(&ann, &join).await, "not_eligible");

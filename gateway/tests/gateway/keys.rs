@@ -1,7 +1,7 @@
 //! Keys that turn, and the key of operators.
 
 use crate::support::browser::Browser;
-use crate::support::post::Post;
+use crate::support::notifications::Post;
 use crate::support::shop::{DAY, MINUTE, SECOND, SITE, text};
 use crate::support::{START, keys};
 use base64::Engine;

@@ -1,7 +1,7 @@
 //! The description of the calls, as programs and people read it.
 
 use crate::support::World;
-use crate::support::described::{DOCUMENT, fits};
+use crate::support::openapi_validation::{DOCUMENT, fits};
 use http::StatusCode;
 use serde_json::Value;
 

@@ -1,7 +1,7 @@
 //! Personal data ends, and the books stay.
 
-use crate::support::people::PASSWORD;
-use crate::support::post::Post;
+use crate::support::identity::PASSWORD;
+use crate::support::notifications::Post;
 use crate::support::shop::{DAY, Order, SECOND, text};
 use serde_json::{Value, Value::Null, json};
 use vestibule_engine::ERASED_ADDRESS;

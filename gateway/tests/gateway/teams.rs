@@ -1,7 +1,7 @@
 //! Members, their roles, and the audit log.
 
-use crate::support::people::{PASSWORD, Person};
-use crate::support::post::Post;
+use crate::support::identity::{PASSWORD, Person};
+use crate::support::notifications::Post;
 use crate::support::shop::{HOUR, MINUTE, SECOND, lines, text};
 use http::StatusCode;
 use serde_json::{Value::Null, json};

@@ -1,7 +1,7 @@
 //! Webhooks to the servers of houses, and the dead letters that operators look after.
 
 use crate::support::browser::{Browser, signed_in};
-use crate::support::post::{Post, Received, Receiver, has, link_in};
+use crate::support::notifications::{Post, Received, Receiver, has, link_in};
 use crate::support::shop::{DAY, HOUSE, MINUTE, SECOND, SITE, Shop, lines, text};
 use crate::support::{Answer, START};
 use base64::Engine;

@@ -3,8 +3,8 @@
 //! [`password`]: which are good enough, and the pool that hashes them. [`code`]: those of authenticator apps. [`passkey`]:
 //! WebAuthn. [`provider`]: sign-in at other services. [`work`]: proof of work.
 
-pub mod code;
+pub mod totp;
 pub mod passkey;
 pub mod password;
 pub mod provider;
-pub mod work;
+pub mod proof_of_work;

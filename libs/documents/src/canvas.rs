@@ -6,8 +6,8 @@ use krilla::paint::{Fill, Stroke, StrokeDash};
 use krilla::surface::Surface;
 use krilla::tagging::{ArtifactType, ContentTag, SpanTag, Tag, TagGroup, TagKind};
 
-use crate::block::Block;
-use crate::code::Code;
+use crate::text_block::Block;
+use crate::qr_code::Code;
 use crate::colour::INK;
 
 /// A page being drawn. Measures are in points from the top left corner. Things are read aloud in the order of drawing.

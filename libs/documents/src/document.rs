@@ -11,7 +11,7 @@ use krilla::tagging::TagTree;
 use krilla::{Document, SerializeSettings};
 
 use crate::canvas::Canvas;
-use crate::code::Code;
+use crate::qr_code::Code;
 use crate::page::{Layout, PAGE_SIZE};
 use crate::paragraph::{Fonts, clean};
 use crate::time::utc;

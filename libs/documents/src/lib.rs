@@ -10,23 +10,23 @@
 //! `block`: fits text into a box. `paragraph`: turns text into glyphs. `typeface`: one font. `installed`: the machine's fonts.
 //! `code`: the QR code. `colour`: contrast. `calendar`: the `.ics` file.
 
-mod block;
+mod text_block;
 mod calendar;
 mod canvas;
-mod code;
+mod qr_code;
 mod colour;
 mod document;
 mod error;
-mod installed;
+mod system_fonts;
 mod page;
 mod paragraph;
-mod sheets;
+mod ticket_document;
 mod time;
 mod typeface;
 
 pub use calendar::{Appointment, calendar};
-pub use code::{CODE_LEN_MAX, code_png};
+pub use qr_code::{CODE_LEN_MAX, code_png};
 pub use colour::text_colour_on;
 pub use document::pdf;
 pub use error::PaperError;
-pub use sheets::{FACTS_MAX, Sheets, TICKETS_MAX, Ticket};
+pub use ticket_document::{FACTS_MAX, Sheets, TICKETS_MAX, Ticket};

@@ -18,9 +18,9 @@ use std::num::NonZeroU16;
 
 use krilla::tagging::{Tag, TagKind};
 
-use crate::block::{Block, Style};
+use crate::text_block::{Block, Style};
 use crate::canvas::Canvas;
-use crate::code::{Code, QUIET_MODULES};
+use crate::qr_code::{Code, QUIET_MODULES};
 use crate::colour::{GREY, INK, text_colour_on};
 use crate::paragraph::{Fonts, Paragraph, clean};
 use crate::typeface::Weight::{Bold, Regular};

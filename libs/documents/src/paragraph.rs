@@ -7,7 +7,7 @@ use unicode_bidi::{Level, ParagraphBidiInfo};
 use unicode_script::{Script, UnicodeScript};
 use unicode_segmentation::UnicodeSegmentation;
 
-use crate::installed;
+use crate::system_fonts;
 use crate::typeface::{Typeface, Weight};
 
 /// The most characters of one text. The rest becomes an ellipsis.
@@ -167,7 +167,7 @@ fn typeface_for(text: &str, weight: Weight, fonts: Fonts) -> Option<&'static Typ
     }
     let built_in = [weight, Weight::Regular].map(Typeface::built_in);
     let found = built_in.into_iter().find(|typeface| letters.iter().all(|&letter| typeface.has(letter)));
-    found.or_else(|| (fonts == Fonts::All).then(|| installed::typeface_with(&letters, weight))?)
+    found.or_else(|| (fonts == Fonts::All).then(|| system_fonts::typeface_with(&letters, weight))?)
 }
 
 /// Each glyph's range is empty, and marks where its cluster starts.

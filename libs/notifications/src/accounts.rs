@@ -4,9 +4,9 @@
 //! may be a stranger to whoever has the address.
 
 use crate::error::LetterError;
-use crate::house::House;
-use crate::letter::Letter;
-use crate::writer::{Writer, language_of};
+use crate::organisation::House;
+use crate::email::Letter;
+use crate::composer::{Writer, language_of};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use std::collections::BTreeMap;
@@ -35,7 +35,7 @@ fn view(house: &House, language: Language, name: &str, values: &[(&str, &str)], 
         said: vec![say("said")],
         button: Some((say("button"), link)),
         notes: vec![say("note")],
-        ..crate::letter::blank(house, language, say("subject"))
+        ..crate::email::blank(house, language, say("subject"))
     }
 }
 

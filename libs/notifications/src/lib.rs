@@ -17,30 +17,30 @@
 
 mod accounts;
 mod cache;
-mod endpoint;
+mod webhook_endpoint;
 mod error;
-mod facts;
-mod files;
-mod house;
-mod letter;
+mod booking_details;
+mod attachments;
+mod organisation;
+mod email;
 pub mod links;
 mod mailbox;
 pub mod passes;
 mod reader;
 pub mod seats;
-mod wording;
-mod writer;
+mod email_template;
+mod composer;
 
-pub use endpoint::{ENDPOINTS_MAX, Endpoint, Off, OwnHosts, SECRET_OVERLAP, endpoint_name, endpoint_named, is_of_type};
+pub use webhook_endpoint::{ENDPOINTS_MAX, Endpoint, Off, OwnHosts, SECRET_OVERLAP, endpoint_name, endpoint_named, is_of_type};
 pub use error::LetterError;
-pub use facts::Facts;
-pub use files::File;
-pub use house::{House, USUAL_COLOUR, colour_named, colour_text};
-pub use letter::Letter;
+pub use booking_details::Facts;
+pub use attachments::File;
+pub use organisation::{House, USUAL_COLOUR, colour_named, colour_text};
+pub use email::Letter;
 pub use mailbox::{MAILBOX_LEN_MAX, Mailbox};
 pub use reader::{AGE_MAX, Reader, Stage};
-pub use wording::{Kind, PLACEHOLDERS, Wording, fill, unknown_placeholder};
-pub use writer::{Turn, Writer};
+pub use email_template::{Kind, PLACEHOLDERS, Wording, fill, unknown_placeholder};
+pub use composer::{Turn, Writer};
 
 /// The names of the sinks by which a gateway knows what relays send.
 pub mod sinks {

@@ -1,6 +1,6 @@
 //! Mail that is kept to be looked at, instead of being sent. It is for the demo.
 
-use crate::letter::Letter;
+use crate::email::Letter;
 use parking_lot::Mutex;
 use std::collections::VecDeque;
 use std::sync::Arc;

@@ -2,10 +2,10 @@
 
 use crate::cache::Cache;
 use crate::error::LetterError;
-use crate::house::House;
+use crate::organisation::House;
 use crate::links::LinkKey;
 use crate::passes::{PassKeys, stored_pass_keys};
-use crate::wording::Wording;
+use crate::email_template::Wording;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::Consistency::Linearizable;

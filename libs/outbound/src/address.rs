@@ -1,6 +1,6 @@
 //! Addresses that may be called, by who has named them.
 
-use crate::public::is_public;
+use crate::public_ip::is_public;
 use http::Uri;
 use std::fmt;
 use std::net::IpAddr;

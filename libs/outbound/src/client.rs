@@ -1,7 +1,7 @@
 //! The calls: each has a deadline, and a bound on what it reads.
 
 use crate::address::Address;
-use crate::public::is_public;
+use crate::public_ip::is_public;
 use crate::resolver::{Barred, Resolver};
 use bytes::Bytes;
 use http::{HeaderMap, Method, Request};

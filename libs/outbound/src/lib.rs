@@ -16,7 +16,7 @@
 
 mod address;
 mod client;
-mod public;
+mod public_ip;
 mod resolver;
 
 pub use address::{Address, BadAddress};

@@ -24,13 +24,13 @@ mod amounts;
 pub mod bank;
 pub mod direct;
 pub mod mollie;
-mod pace;
+mod rate_limit;
 mod provider;
 pub mod sandbox;
 pub mod settings;
 pub mod stripe;
-mod wire;
+mod api_client;
 
 pub use accounts::{Account, Accounts};
 pub use provider::*;
-pub use wire::{Reply, Transport};
+pub use api_client::{Reply, Transport};

@@ -1,8 +1,8 @@
 //! Mollie, by its payments on its own page. A payment has one name there, and a notice is that name, unsigned.
 
 use crate::amounts::{decimal, from_decimal};
-use crate::pace::{Limits, Pace};
-use crate::wire::{self, Call, Transport, Wire};
+use crate::rate_limit::{Limits, Pace};
+use crate::api_client::{self, Call, Transport, Wire};
 use crate::{
     Abilities, Asked, BadNotice, Begin, Begun, Cancel, Cause, Notice, Payment, Provider, ProviderError, Repay, Return,
     ReturnState, Status,
@@ -96,7 +96,7 @@ impl Mollie {
         methods: Vec<String>,
         limits: Limits,
     ) -> Result<Self, http::Error> {
-        let (headers, base) = (wire::headers(key, &[("content-type", "application/json")])?, base.to_owned());
+        let (headers, base) = (api_client::headers(key, &[("content-type", "application/json")])?, base.to_owned());
         let wire = Wire { transport, base, headers, pace: Pace::new(limits), reason: |body| body["detail"].as_str() };
         Ok(Self { wire, methods, is_test: key.starts_with("test_") })
     }
@@ -141,7 +141,7 @@ impl Provider for Mollie {
             let key = Some(format!("{}-{}", begin.payment, begin.begun_at.0));
             let made: Resource =
                 self.wire.ask(Call::post("begin", "/v2/payments".to_owned(), key, body.to_string())).await?;
-            wire::away(made.id, made.links["checkout"]["href"].as_str().map(str::to_owned))
+            api_client::away(made.id, made.links["checkout"]["href"].as_str().map(str::to_owned))
         })
     }
 
@@ -203,7 +203,7 @@ impl Provider for Mollie {
 
     fn notice(&self, _: &[(&str, &str)], body: &[u8], _: Timestamp) -> Result<Option<Notice>, BadNotice> {
         let id = form_urlencoded::parse(body).find(|(name, _)| name == "id").map(|(_, id)| id.into_owned());
-        let reference = id.filter(|id| wire::is_reference(id)).ok_or(BadNotice::Malformed)?;
+        let reference = id.filter(|id| api_client::is_reference(id)).ok_or(BadNotice::Malformed)?;
         Ok(Some(Notice { reference, of_returns: true }))
     }
 }

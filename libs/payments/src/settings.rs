@@ -10,7 +10,7 @@
 //! ```
 
 use crate::mollie::{self, Mollie};
-use crate::pace::Limits;
+use crate::rate_limit::Limits;
 use crate::stripe::{self, Stripe};
 use crate::{Accounts, Provider, Transport};
 use serde::Deserialize;

@@ -12,16 +12,16 @@
 
 mod columns;
 mod line;
-mod listing;
-mod places;
+mod parser;
+mod seat_names;
 mod prices;
-mod text;
+mod csv_file;
 mod workbook;
 
-pub use listing::{CategoryPrice, SEATS_MAX, SeatList};
+pub use parser::{CategoryPrice, SEATS_MAX, SeatList};
 pub use prices::{Price, PriceFault, whole_number};
 
-use listing::Listing;
+use parser::Listing;
 use vestibule_engine::plan::Answers;
 
 /// Reads a seat list. Problems are part of the answer.
@@ -32,7 +32,7 @@ pub fn read(file: &[u8]) -> SeatList {
 /// The same with answers to its [questions](SeatList::questions).
 pub fn read_answered(file: &[u8], answers: &Answers) -> SeatList {
     let listing = Listing::new(answers.clone());
-    let read = if is_workbook(file) { workbook::read(file, listing) } else { text::read(file, listing) };
+    let read = if is_workbook(file) { workbook::read(file, listing) } else { csv_file::read(file, listing) };
     read.unwrap_or_else(|reason| Listing::refused(&reason))
 }
 

@@ -1,6 +1,6 @@
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on fails")]
 
-mod houses;
+mod venues;
 
 use super::*;
 use encoding_rs::WINDOWS_1252;

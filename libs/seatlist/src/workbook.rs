@@ -2,7 +2,7 @@
 
 use crate::columns::Columns;
 use crate::line::{COLUMNS_MAX, Cell, Line};
-use crate::listing::{HEADER_WITHIN, Listing, SeatList};
+use crate::parser::{HEADER_WITHIN, Listing, SeatList};
 use calamine::{DataRef, Reader, SheetType, SheetVisible, Xlsx};
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read, copy, sink};

@@ -1,7 +1,7 @@
 //! Makes a store's first error final.
 
 use super::outage::can_be_survived;
-use super::pulse::Condition;
+use super::progress::Condition;
 use crate::seams::{CheckpointStore, StoredChanges, StoredRows};
 use futures::future::BoxFuture;
 use std::io;

@@ -8,7 +8,7 @@
 
 use super::checkpointer::Checkpointer;
 use super::meta::{IDENTITY_KEY, META_KEY, damaged, identity, row_key, seal};
-use super::pulse::Condition;
+use super::progress::Condition;
 use super::reading::Pinned;
 use super::slot::Slot;
 use super::{CATALOG, CheckpointMeta, namespace};

@@ -2,7 +2,7 @@
 
 use super::checkpointer::Checkpointer;
 use super::meta::{META_KEY, damaged, is_damage_of_group, row_key, seal, unseal_row};
-use super::pulse::Condition;
+use super::progress::Condition;
 use super::reading::{Cursor, Pinned};
 use super::slot::Slot;
 use super::{CATALOG, CheckpointMeta, Receiving, namespace, no_room};

@@ -5,8 +5,8 @@ use crate::group::state_machine::{Snapshot, SnapshotHandle};
 use crate::host::heartbeats::Heartbeats;
 use crate::host::replicas::Replicas;
 use crate::host::steps;
-use crate::host::unsettled;
-use crate::peers::ages::Gone;
+use crate::host::vote_recovery;
+use crate::peers::rollback::Gone;
 use crate::peers::convert;
 use crate::peers::metadata::{
     CLUSTER_KEY, FROM_ADDRESS_KEY, FROM_INCARNATION_KEY, FROM_KEY, TO_INCARNATION_KEY, TO_KEY,
@@ -187,7 +187,7 @@ impl Consensus for ConsensusService {
         let request = convert::vote_request_in(request)?;
         let response = match self.replicas.unsettled.may_vote(group.id, request.last_log_id) {
             true => group.raft.vote(request).await.map_err(stopped)?,
-            false => unsettled::refusal(&group),
+            false => vote_recovery::refusal(&group),
         };
         Ok(Response::new(convert::vote_response_out(&response)))
     }
@@ -200,7 +200,7 @@ impl Consensus for ConsensusService {
         let request = convert::vote_request_in(request)?;
         let response = match self.replicas.unsettled.may_vote(group.id, request.last_log_id) {
             true => group.raft.pre_vote(request).await.map_err(stopped)?,
-            false => unsettled::refusal(&group),
+            false => vote_recovery::refusal(&group),
         };
         Ok(Response::new(convert::vote_response_out(&response)))
     }

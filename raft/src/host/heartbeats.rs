@@ -15,7 +15,7 @@
 
 use crate::group::Groups;
 use crate::host::memory_watch::MemoryWatch;
-use crate::host::unsettled::Unsettled;
+use crate::host::vote_recovery::Unsettled;
 use crate::peers::Peers;
 use crate::peers::clock_watch::ClockWatch;
 use crate::peers::clock_watch::Reading;

@@ -24,6 +24,6 @@ pub(crate) mod replicas;
 pub(crate) mod reporter;
 pub(crate) mod step_down;
 pub(crate) mod steps;
-pub(crate) mod tidying;
+pub(crate) mod compaction;
 mod transitions;
-pub(crate) mod unsettled;
+pub(crate) mod vote_recovery;

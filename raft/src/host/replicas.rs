@@ -23,7 +23,7 @@ use crate::host::desired_placement::read_desired_placement;
 use crate::host::log_retention::watch_group;
 use crate::host::memory_watch::MemoryWatch;
 use crate::host::transitions::Transitions;
-use crate::host::unsettled::Unsettled;
+use crate::host::vote_recovery::Unsettled;
 use crate::peers::Peers;
 use crate::state::GroupState;
 use crate::stop::Stop;

@@ -2,7 +2,7 @@
 
 use crate::config::NodeConfig;
 use crate::group::Groups;
-use crate::host::unsettled::Unsettled;
+use crate::host::vote_recovery::Unsettled;
 use crate::types::NodeId;
 use openraft::impls::BasicNode;
 use std::collections::{BTreeMap, BTreeSet};

@@ -23,15 +23,15 @@ use crate::host::memory_watch::MemoryWatch;
 use crate::host::replicas::Replicas;
 use crate::host::reporter::{self, Outlook, WayIn};
 use crate::host::step_down::{self, StepDown};
-use crate::host::tidying::keep_tidy;
-use crate::host::unsettled::{self, Settling, Unsettled};
+use crate::host::compaction::keep_tidy;
+use crate::host::vote_recovery::{self, Settling, Unsettled};
 use crate::instruments::{Instruments, TimedStore};
 use crate::node::formation::form_directory;
 use crate::node::incoming::{Incoming, erased};
 use crate::node::metrics::{Measured, NodeMetrics};
 use crate::node::registration::register;
 use crate::peers::Peers;
-use crate::peers::ages::Ages;
+use crate::peers::rollback::Ages;
 use crate::peers::clock_watch::ClockWatch;
 use crate::peers::guard::Guard;
 use crate::peers::roster::Roster;
@@ -326,7 +326,7 @@ fn start_parts(
         transitions,
         peers: peers.clone(),
     };
-    run("settling of votes", stop.clone().bound(unsettled::settle(settling)).boxed());
+    run("settling of votes", stop.clone().bound(vote_recovery::settle(settling)).boxed());
     run("count of frames", peers.ages().clone().count(stop.clone()).boxed());
     run("follower of the directory", replicas.clone().follow_directory().boxed());
     let formation = form_directory(config.clone(), groups.clone(), unsettled);

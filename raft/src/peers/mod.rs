@@ -6,7 +6,7 @@
 //! their own. Every call has a deadline. An append stream is closed when an answer is overdue by several deadlines. A
 //! dead node is usually noticed earlier, by keep-alive probes.
 
-pub(crate) mod ages;
+pub(crate) mod rollback;
 pub(crate) mod clock_watch;
 mod contacts;
 pub(crate) mod convert;
@@ -17,7 +17,7 @@ pub(crate) mod snapshot;
 
 use crate::checkpoint::Checkpoints;
 use crate::instruments::Instruments;
-use crate::peers::ages::Ages;
+use crate::peers::rollback::Ages;
 use crate::peers::contacts::Contacts;
 use crate::peers::metadata::{
     CLUSTER_KEY, FROM_ADDRESS_KEY, FROM_INCARNATION_KEY, FROM_KEY, SHUT_OUT_KEY, TO_INCARNATION_KEY, TO_KEY,

@@ -12,7 +12,7 @@
 //! So a crash between two steps leaves at most one extra segment at the end, without a frame in it, or some extra ones
 //! at the beginning. They are removed on opening. A crash never leaves a segment missing.
 
-use super::cut;
+use super::torn_tail;
 use super::recover::OpenError;
 use super::stamp::{self, BadStamp, Owner};
 use crate::seams::{Disk, DiskFile};
@@ -108,7 +108,7 @@ impl Manifest {
         let (generation, extent) = slots
             .newest()
             .map_err(|bad| OpenError::of_stamp(bad, MANIFEST_NAME, owner, "neither of its slots is good"))?;
-        Ok(Self { file, owner, generation, extent, cut: cut::find(&bytes, owner) })
+        Ok(Self { file, owner, generation, extent, cut: torn_tail::find(&bytes, owner) })
     }
 
     /// Writes a new extent. Returns once it is durable.

@@ -14,15 +14,15 @@
 //! group. So a segment can be dropped, with all before it, once its entries are purged. Entries that a group cannot
 //! purge are copied to the end of the log, so that they do not keep old segments. A manifest lists the segments.
 
-mod cold;
-mod cut;
+mod cold_reader;
+mod torn_tail;
 mod group_log;
 mod manifest;
 mod move_up;
 mod record;
 mod recover;
 mod resident;
-mod seen;
+mod peer_positions;
 mod segment;
 mod space;
 mod stamp;
@@ -32,19 +32,19 @@ mod tests;
 #[expect(clippy::disallowed_methods, reason = "it reads the files of a node that does not run")]
 mod verify;
 
-pub use cut::accept;
+pub use torn_tail::accept;
 pub(crate) use manifest::MANIFEST_NAME;
 pub use move_up::MovedUp;
 pub use record::{Ballot, EntryBody};
 pub use recover::{OpenError, RecoveryReport};
-pub(crate) use seen::{Seen, Sighting};
+pub(crate) use peer_positions::{Seen, Sighting};
 pub use stamp::Owner;
 pub(crate) use stamp::{BadStamp, decode as decode_stamp, encode as encode_stamp};
 pub(crate) use verify::verify;
 pub use vestibule_cluster::LogPosition;
 
 use crate::seams::{Disk, Spawner};
-use cold::{ColdReader, Spot};
+use cold_reader::{ColdReader, Spot};
 use group_log::{Found, GroupLog, Place};
 use record::RecordBody;
 use segment::Segment;
@@ -210,7 +210,7 @@ impl Wal {
         spawner: &dyn Spawner,
     ) -> Result<(Self, RecoveryReport), OpenError> {
         let recovered = recover::recover(&disk, owner, &config).await?;
-        let (generation, seen) = seen::read(&*disk, owner).await.map_err(OpenError::Io)?;
+        let (generation, seen) = peer_positions::read(&*disk, owner).await.map_err(OpenError::Io)?;
         // The frame that was cut off had a number too.
         let frames = (recovered.head.next_sequence - 1).max(recovered.manifest.cut.unwrap_or(0));
         let is_cut = recovered.manifest.cut.is_some();
@@ -251,10 +251,10 @@ impl Wal {
         spawner.spawn_blocking_task("wal-syncer", Box::pin(syncing)).map_err(OpenError::Io)?;
         let keeping = Writer::begin(&shared).run(space::keep_room(shared.clone()));
         spawner.spawn_blocking_task("wal-room", Box::pin(keeping)).map_err(OpenError::Io)?;
-        let noting = Writer::begin(&shared).run(seen::keep(shared.clone(), generation));
+        let noting = Writer::begin(&shared).run(peer_positions::keep(shared.clone(), generation));
         spawner.spawn_blocking_task("wal-seen", Box::pin(noting)).map_err(OpenError::Io)?;
         if is_cut {
-            let marking = Writer::begin(&shared).run(cut::keep(shared.clone()));
+            let marking = Writer::begin(&shared).run(torn_tail::keep(shared.clone()));
             spawner.spawn_blocking_task("wal-cut", Box::pin(marking)).map_err(OpenError::Io)?;
         }
         Ok((Self { shared }, recovered.report))
@@ -622,7 +622,7 @@ impl WalGroup {
         }
         let read = match reader {
             Some(reader) => reader.read(there).await?,
-            None => cold::read_all(there, || true).await,
+            None => cold_reader::read_all(there, || true).await,
         };
         let mut read = read.into_iter();
         Ok(results.into_iter().map(|there| there.and_then(|()| read.next().unwrap_or_else(|| Err(closed())))).collect())

@@ -16,7 +16,7 @@
 //! being dropped: they are removed. Frames are numbered without gaps over all segments, so a segment that was exchanged
 //! is noticed. Within a group, each record carries a hash over the records before it.
 
-use super::cut;
+use super::torn_tail;
 use super::group_log::{GroupLog, Place};
 use super::manifest::{MANIFEST_NAME, Manifest};
 use super::record::{self, FRAME_HEADER_LEN, Record, RecordBody};
@@ -197,7 +197,7 @@ pub(crate) async fn recover(disk: &Arc<dyn Disk>, owner: Owner, config: &WalConf
     // Nothing was changed on disk until here, so that a refused log stays as it is.
     if let Some((number, end)) = torn {
         let frame = reader.next_sequence.unwrap_or(1);
-        cut::mark(&*manifest.file, owner, frame).await.map_err(OpenError::Io)?;
+        torn_tail::mark(&*manifest.file, owner, frame).await.map_err(OpenError::Io)?;
         manifest.cut = Some(frame);
         trim(&segments[&number], end).await.map_err(OpenError::Io)?;
         reader.report.trimmed = torn;

@@ -3,11 +3,11 @@
 //! Opening a log stops at the first error. This applies the same rules, continues after each error, and changes
 //! nothing.
 
-use super::cut;
+use super::torn_tail;
 use super::manifest::{Extent, MANIFEST_NAME, Slots};
 use super::record::{self, FRAME_HEADER_LEN, RecordBody};
 use super::recover::later_frame;
-use super::seen::{self, SEEN_NAME};
+use super::peer_positions::{self, SEEN_NAME};
 use super::segment::{self, BadHeader, SEGMENT_HEADER_LEN};
 use super::stamp::{BadStamp, Owner};
 use crate::findings::{Finding, Report};
@@ -134,7 +134,7 @@ fn verify_manifest(bytes: &[u8], owner: Owner, report: &mut Report) -> Option<Ex
             report.add(Finding { offset: Some(offset), ..Finding::damage(in_log(MANIFEST_NAME), reason) });
         }
     }
-    if cut::find(bytes, owner).is_some() {
+    if torn_tail::find(bytes, owner).is_some() {
         let reason = "the end of the log was cut off, and the node has not caught up with a leader since";
         report.add(Finding::note(in_log(MANIFEST_NAME), reason));
     }
@@ -148,7 +148,7 @@ fn verify_seen(directory: &Path, owner: Owner, report: &mut Report) -> io::Resul
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(()),
         Err(error) => return Err(error),
     };
-    for bad in seen::newest(owner, &bytes).1 {
+    for bad in peer_positions::newest(owner, &bytes).1 {
         let reason = format!("the record of how far other nodes' logs had got: {}", describe(bad, owner));
         report.add(Finding::note(in_log(SEEN_NAME), reason));
     }

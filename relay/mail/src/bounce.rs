@@ -6,7 +6,7 @@
 use crate::address;
 use crate::header::one_line;
 use crate::mail::{TAG_HEADER, is_tag};
-use crate::unsent::WHY_CHARS_MAX;
+use crate::send_error::WHY_CHARS_MAX;
 use mail_parser::{Message, MessageParser, MimeHeaders};
 
 /// Anybody can write to the mailbox, and thousands of messages inside each other would overflow the stack.

@@ -9,7 +9,7 @@ use crate::header::one_line;
 use crate::server::Server;
 use crate::settings::{ImapSettings, MailError, Security};
 use crate::smtp::PATIENCE;
-use crate::unsent::WHY_CHARS_MAX;
+use crate::send_error::WHY_CHARS_MAX;
 use async_imap::Client;
 use async_imap::error::Error as ImapError;
 use async_imap::types::Flag;

@@ -18,11 +18,11 @@ mod mail;
 mod server;
 mod settings;
 mod smtp;
-mod unsent;
+mod send_error;
 
 pub use bounce::Bounce;
 pub use inbox::{Inbox, MESSAGES_PER_READ_MAX};
 pub use mail::{Mail, Part, TAG_LEN_MAX};
 pub use settings::{ImapSettings, MailError, Security, SmtpSettings};
 pub use smtp::{PATIENCE, Smtp};
-pub use unsent::Unsent;
+pub use send_error::Unsent;

@@ -7,7 +7,7 @@ use crate::address;
 use crate::mail::{Mail, TAG_LEN_MAX, is_tag};
 use crate::server::Server;
 use crate::settings::{MailError, Security, SmtpSettings};
-use crate::unsent::Unsent;
+use crate::send_error::Unsent;
 use lettre::Address;
 use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 use lettre::transport::smtp::client::{AsyncSmtpConnection, AsyncTokioStream, TlsParameters};

@@ -10,17 +10,17 @@ macro_rules! say {
 mod explain;
 mod folder;
 mod forever;
-mod meta;
+mod determinism;
 mod mutants;
 mod operations;
 mod play;
 mod process;
 mod run;
 mod shrink;
-mod smaller;
+mod shrink_candidates;
 mod sweep;
 mod verdict;
-mod words;
+mod syntax;
 
 use crate::checkers::{Checker, Look};
 use crate::names::is_taken;
@@ -94,8 +94,8 @@ impl Simulation {
             Command::Explain(args) => explain::main(&args, self.0),
             Command::Shrink(args) => shrink::main(&args, &self.0),
             Command::Sweep(args) => sweep::main(&args, &self.0),
-            Command::Words => Ok(words::main()),
-            Command::Meta(args) => Ok(meta::main(&args)),
+            Command::Words => Ok(syntax::main()),
+            Command::Meta(args) => Ok(determinism::main(&args)),
             Command::Mutants(args) => Ok(mutants::main(&args)),
         });
         done.unwrap_or_else(|error| {
@@ -142,7 +142,7 @@ enum Command {
     /// Lists all that a scenario can say.
     Words,
     /// Plays each seed in two processes, and compares the traces byte for byte.
-    Meta(meta::Args),
+    Meta(determinism::Args),
     /// Plants one bug after another, and plays seeds until it is caught. Only the copy that `just mutants` makes has bugs.
     Mutants(mutants::Args),
 }

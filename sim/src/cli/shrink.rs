@@ -5,7 +5,7 @@
 
 use super::play::{Planting, Program, Run, Which};
 use super::process::{self, Playing, now, quoted, typed};
-use super::smaller::{Candidate, candidates, cut};
+use super::shrink_candidates::{Candidate, candidates, cut};
 use super::verdict::Fall;
 use crate::plan::Plan;
 use crate::scenario::{Added, Script};

@@ -1,6 +1,6 @@
 //! Which ends of a node's process count as findings.
 
-use super::judge::{FAREWELLS, no_room_words};
+use super::exit_checks::{FAREWELLS, no_room_words};
 use super::*;
 use crate::history::History;
 use crate::host::Ended;

@@ -3,7 +3,7 @@
 //! Faults of the run kill relays and cut them off like other hosts. Those that matter most come in the middle of a send, so
 //! they are drawn here and strike in the `courier`.
 
-mod courier;
+mod deliverer;
 
 use crate::checkers::Look;
 use crate::checkers::replica::Running;
@@ -18,7 +18,7 @@ use crate::player::Told;
 use crate::post::{Arrival, RECEIVERS, SINK};
 use crate::trace::Trace;
 use crate::web::recorder::Recorder;
-use courier::{Mishap, Mood, Outside, SimCourier, lock};
+use deliverer::{Mishap, Mood, Outside, SimCourier, lock};
 use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};

@@ -1,7 +1,7 @@
 //! Buyers who come over HTTP: they stand in line, look at seats, hold, order and pay as people do, repeat requests that
 //! got no answer, and now and then try what is not allowed.
 
-mod away;
+mod hosted_payment;
 
 use super::browser::{Browser, Reading, Way};
 use crate::options::Options;

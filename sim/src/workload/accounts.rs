@@ -82,7 +82,7 @@ impl Caller {
         let staff = |command| self.directory(DirectoryCommand::Staff(Box::new(command)));
         let Outcome::Stored { version: groups } = staff(StaffCommand::FixAccountGroups).await? else { return None };
         let (organisation, seat_map) = (house.organisation, house.seat_map.clone());
-        let (prices, draw_secret) = (super::house::prices(&seat_map), [dice.number() as u8; 32]);
+        let (prices, draw_secret) = (super::setup::prices(&seat_map), [dice.number() as u8; 32]);
         // Who holds something stays inside. The room is about enough, so some are called at once and some wait.
         let (claim_ttl, session_ttl) = (Millis(1_000), Millis(1_000));
         let admission = Admission { rate_per_minute: 1_200, active_max: 14, claim_ttl, session_ttl };

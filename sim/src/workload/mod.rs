@@ -7,28 +7,28 @@
 
 mod accounts;
 mod buyers;
-mod caretaker;
+mod retention;
 mod client;
 mod closing;
-mod correspondent;
+mod emails;
 mod crowd;
-mod house;
+mod setup;
 mod organiser;
-mod registrar;
+mod catalogue_changes;
 mod shop;
-mod storm;
+mod cancellation;
 mod transfers;
 
 pub use crate::options::market::{Market, Opening};
 pub use accounts::keep_accounts;
 pub use buyers::buy;
-pub use caretaker::{bound, relay};
+pub use retention::{bound, relay};
 pub use client::Client;
 pub use closing::close;
-pub use correspondent::correspond;
-pub use house::ORGANISATION;
+pub use emails::correspond;
+pub use setup::ORGANISATION;
 #[cfg(test)]
-pub(crate) use house::{layout, prices};
+pub(crate) use setup::{layout, prices};
 pub use organiser::organise;
-pub use registrar::keep_catalogue;
+pub use catalogue_changes::keep_catalogue;
 pub use shop::{House, Shop, Stage};

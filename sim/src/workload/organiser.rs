@@ -1,6 +1,6 @@
 //! The organiser during the sale: opens lines, changes rates and room, pauses and resumes, blocks seats and frees them.
 
-use super::house::open_house;
+use super::setup::open_house;
 use super::{Client, Shop, Stage};
 use crate::dice::Dice;
 use crate::options::Options;

@@ -6,8 +6,8 @@ mod about;
 mod api;
 #[path = "box_office.rs"]
 mod box_office;
-#[path = "choosing.rs"]
-mod choosing;
+#[path = "seat_selection.rs"]
+mod seat_selection;
 #[path = "cluster.rs"]
 mod cluster;
 #[path = "details.rs"]
@@ -16,12 +16,12 @@ mod details;
 mod money;
 #[path = "office.rs"]
 mod office;
-#[path = "people.rs"]
-mod people;
+#[path = "identity.rs"]
+mod identity;
 #[path = "planner.rs"]
 mod planner;
-#[path = "post.rs"]
-mod post;
+#[path = "notifications.rs"]
+mod notifications;
 #[path = "reports.rs"]
 mod reports;
 #[path = "turns.rs"]
@@ -153,11 +153,11 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     details::add_all(&mut samples);
     about::add_all(&mut samples);
     turns::add_all(&mut samples);
-    choosing::add_all(&mut samples);
+    seat_selection::add_all(&mut samples);
     office::add_all(&mut samples);
     money::add_all(&mut samples);
-    post::add_all(&mut samples);
-    people::add_all(&mut samples);
+    notifications::add_all(&mut samples);
+    identity::add_all(&mut samples);
     samples
 }
 

@@ -6,18 +6,18 @@ mod api;
 mod box_office;
 mod catalogue;
 mod cluster;
-mod course;
+mod sales_chart;
 mod details;
 mod draw;
 mod frame;
-mod house;
-mod letter;
-mod line;
+mod organiser;
+mod email;
+mod queue;
 mod money;
 mod order;
-mod people;
+mod identity;
 mod planner;
-mod post;
+mod notifications;
 mod problem;
 mod reports;
 mod seats;
@@ -35,13 +35,13 @@ pub use cluster::{
     Cluster, ClusterGroup, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, NodeChange, NodeFigures, NodeOrder,
     NodeState, Trouble,
 };
-pub use course::{Course, LetIn};
+pub use sales_chart::{Course, LetIn};
 pub use details::*;
 pub use draw::{DrawPage, DrawState, Entrants, MyNumber, Randomness};
 pub use frame::{Fault, Frame, Language, Notice};
-pub use house::{Console, Evening, Evenings, Figures, LineFigures, LineOrder, SaleState, SignIn, Undo};
-pub use letter::{LetterTicket, LetterView};
-pub use line::{Message, OtherShowtime, Place, PlaceLink, PriceGroup, Stand, StandInLine};
+pub use organiser::{Console, Evening, Evenings, Figures, LineFigures, LineOrder, SaleState, SignIn, Undo};
+pub use email::{LetterTicket, LetterView};
+pub use queue::{Message, OtherShowtime, Place, PlaceLink, PriceGroup, Stand, StandInLine};
 pub use money::{
     Awaited, Invoice, LedgerPart, MoneyPage, MoneyRow, OrderBooks, OwingRow, PaidElsewhere, PayoutPage, PayoutRow,
     SandboxPage, StatementPage, StatementRow, Unreadable, Ways,
@@ -50,13 +50,13 @@ pub use order::{
     Checkout, FieldProblem, MoneyBack, MyTickets, Order, OrderCard, OrderLine, OrderState, Pass, PassState, Pay,
     PlacePage, TestCard, Typed,
 };
-pub use people::{AccountView, Asks, Colleague, DeedRow, HouseRow, KeyRow, Listed, NewPasskey, PeoplePage, Topic};
+pub use identity::{AccountView, Asks, Colleague, DeedRow, HouseRow, KeyRow, Listed, NewPasskey, PeoplePage, Topic};
 pub use planner::{
     CurrencyChoice, DraftRow, Drawing, HousePart, HouseStep, LimitsStep, Missing, PlanNote, PlanStep, Planner,
     PriceField, PricedGroup, PricesStep, ReviewStep, SavedField, ScheduleStep, ShowStep, TakenHouse, VenueChoice,
     Wrong,
 };
-pub use post::{EndpointRow, LaneRow, MailRow, PostPage, Relayed, SinkRow, TryRow};
+pub use notifications::{EndpointRow, LaneRow, MailRow, PostPage, Relayed, SinkRow, TryRow};
 pub use problem::Problem;
 pub use reports::{
     ChannelCode, Guest, GuestList, HousePlan, KeptBack, KeptSeats, PlanText, SalesReport, SeatsDone, SeatsTyped,

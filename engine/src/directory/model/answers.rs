@@ -1,7 +1,7 @@
 //! All queries, and the model's answers.
 
 use super::{Model, ModelVenue};
-use crate::dice::Dice;
+use crate::test_rng::Dice;
 use crate::spelling::plain;
 use crate::*;
 

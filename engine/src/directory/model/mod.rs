@@ -16,9 +16,9 @@ mod catalogue;
 mod cluster;
 mod drafts;
 mod group;
-mod groups;
+mod scaling;
 mod overlap;
-mod people;
+mod identity;
 #[cfg(test)]
 mod random;
 mod settings;
@@ -98,7 +98,7 @@ pub struct Model {
     showtimes_made: u64,
     pub(super) users: Vec<UserRecord>,
     /// The machine's own: `people/tests` has its rules.
-    roster: crate::people::roster::Roster,
+    roster: crate::identity::roster::Roster,
     pub(super) nodes: BTreeMap<NodeNumber, NodeRecord>,
     pub(super) placements: BTreeMap<GroupId, PlacementRecord>,
     /// Remembered requests, oldest first.

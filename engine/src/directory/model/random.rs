@@ -6,7 +6,7 @@
 
 use super::Model;
 use crate::bounds::Bounds;
-use crate::dice::Dice;
+use crate::test_rng::Dice;
 use crate::directory::tests::{commands, load, precedence};
 use crate::precedence::{name_of, variants};
 use crate::*;

@@ -1,7 +1,7 @@
 //! Teams and keys that turn: what the roster is told of the rest of the directory.
 
 use super::Model;
-use crate::people::roster::Around;
+use crate::identity::roster::Around;
 use crate::*;
 
 impl Model {

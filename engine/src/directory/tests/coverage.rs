@@ -14,9 +14,9 @@ const TRANSCRIPTS: [&str; 10] = [
     include_str!("cluster.rs"),
     include_str!("drafts.rs"),
     include_str!("group.rs"),
-    include_str!("groups.rs"),
+    include_str!("scaling.rs"),
     include_str!("overlap.rs"),
-    include_str!("people.rs"),
+    include_str!("identity.rs"),
     include_str!("settings.rs"),
     include_str!("staff.rs"),
 ];

@@ -5,7 +5,7 @@ use super::leave_queue::standing_of;
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
-use crate::shard::line::Standing;
+use crate::shard::queue::Standing;
 use crate::shard::showtime::Showtime;
 use crate::{Event, ExtendSession, Millis, Outcome, QueueState, Refusal, ShowtimeId, TicketNumber, Timestamp};
 

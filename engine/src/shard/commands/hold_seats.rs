@@ -4,7 +4,7 @@ use super::leave_queue::standing_of;
 use crate::group_state::{Events, check_text};
 use crate::shard::Shard;
 use crate::shard::hold::count;
-use crate::shard::line::Standing;
+use crate::shard::queue::Standing;
 use crate::shard::showtime::Showtime;
 use crate::{
     BestSeats, HoldSeats, Method, Outcome, Places, QueueState, Refusal, SEATS_PER_HOLD_MAX, SeatChoice, SeatId,

@@ -3,7 +3,7 @@
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
-use crate::shard::line::Standing;
+use crate::shard::queue::Standing;
 use crate::shard::showtime::Showtime;
 use crate::{Event, HoldId, LeaveQueue, Outcome, Refusal, TicketNumber, UserId};
 

@@ -12,13 +12,13 @@
 mod amend;
 mod group;
 mod holds;
-mod inside;
+mod presence;
 mod late;
 mod layout;
-mod line;
+mod queue;
 mod money;
-mod people;
-mod post;
+mod identity;
+mod notifications;
 mod relays;
 mod sale;
 mod show;
@@ -117,7 +117,7 @@ pub struct Model {
     pub(crate) logs: Vec<ModelLog>,
     /// The last word on the language of each order.
     languages: BTreeMap<OrderId, LanguageCode>,
-    people: people::ModelPeople,
+    people: identity::ModelPeople,
     /// All events ever recorded: event n is at index n - 1.
     records: Vec<EventRecord>,
     /// The bytes that each event takes.
@@ -218,7 +218,7 @@ impl Model {
             lanes: Vec::new(),
             logs: Vec::new(),
             languages: BTreeMap::new(),
-            people: people::ModelPeople::default(),
+            people: identity::ModelPeople::default(),
             records: Vec::new(),
             record_lens: Vec::new(),
             forgotten: 0,

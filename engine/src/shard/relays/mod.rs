@@ -1,8 +1,8 @@
 //! What relays keep in a group: `leases` of sinks, `parking` for what they could not deliver, and the logs of their `tries`.
 
 mod leases;
-mod parking;
-mod tries;
+mod dead_letters;
+mod attempts;
 
 use super::Shard;
 use crate::group_state::check_text;
@@ -10,7 +10,7 @@ use crate::row::{CorruptRow, Row, RowWriter};
 use crate::stored_map::StoredMap;
 use crate::{Refusal, SAID_LEN_MAX, Try};
 use leases::Leased;
-use parking::Parking;
+use dead_letters::Parking;
 
 const TABLE_LEASES: u8 = 0x42;
 const TABLE_LANES: u8 = 0x43;

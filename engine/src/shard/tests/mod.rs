@@ -13,19 +13,19 @@ mod bounds;
 mod commands;
 mod coverage;
 mod drawing;
-mod equal;
+mod determinism;
 mod golden;
 mod growth;
 mod holds;
 mod hostile;
-mod ledger;
-mod looks;
+mod idempotency;
+mod incremental;
 mod money;
 mod on_sale;
 mod outage;
 mod payments;
-mod people;
-mod post;
+mod identity;
+mod notifications;
 mod precedence;
 mod presence;
 mod random;
@@ -33,7 +33,7 @@ mod refusals;
 mod relays;
 mod sinks;
 mod storage;
-mod tidying;
+mod compression;
 mod transactions;
 mod waitlist;
 
@@ -180,7 +180,7 @@ impl World {
         let loaded = load(self.shard.state.bounds, rows).unwrap();
         assert_eq!(loaded.digest(), self.shard.digest());
         assert_eq!(loaded.next_due(), self.shard.next_due());
-        tidying::pack_all(&mut self.shard);
+        compression::pack_all(&mut self.shard);
     }
 
     /// Replaces the machine by one that is rebuilt from its rows.

@@ -1,14 +1,14 @@
 //! What buyers read of an event, of its venue, and of who sells. The fields are named as in the API, and checked alike.
 
 use super::change::field_of;
-use super::edited::{Refused, Wrongs, edited, forms};
-use super::planner::clock::ZONES;
+use super::edited_fields::{Refused, Wrongs, edited, forms};
+use super::planner::local_time::ZONES;
 use crate::services::{Desk, EventChange, Kind, OF_EVENT, OF_SELLER, OF_VENUE, VenueChange};
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::values::show;
+use crate::pages::view_models::show;
 use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
 use crate::tokens::Caller;
 use axum::extract::Request;

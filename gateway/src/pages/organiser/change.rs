@@ -1,14 +1,14 @@
 //! Moves a showtime, changes its prices, or calls it off. Once it is called off, the page shows how far the refunds are.
 
-use super::called_off::path_of;
-use super::edited::{Refused, Wrongs, edited, forms};
-use super::planner::clock::Clock;
+use super::cancelled::path_of;
+use super::edited_fields::{Refused, Wrongs, edited, forms};
+use super::planner::local_time::Clock;
 use super::planner::prices::{amount_of, write_amount};
 use crate::services::{Done, NewStart};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::values::{moment, money, order_number, show};
+use crate::pages::view_models::{moment, money, order_number, show};
 use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
 use crate::tokens::Caller;
 use axum::response::Response;

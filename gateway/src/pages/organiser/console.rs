@@ -1,15 +1,15 @@
 //! One showtime while it sells: its figures, and the controls of its line. Changes that can be undone need no
 //! confirmation; the next page offers to undo them, and has the previous values in its address.
 
-use super::course::course;
-use super::figures::figures;
-use super::seen::{Field, marks, take_in};
+use super::sales_chart::course;
+use super::stats::figures;
+use super::edit_conflicts::{Field, marks, take_in};
 use crate::services::Steering;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::scene::bill_of;
-use crate::pages::values::{moment, show};
+use crate::pages::showtime_context::bill_of;
+use crate::pages::view_models::{moment, show};
 use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -87,7 +87,7 @@ async fn draw(
     let desk = visit.desk.clone();
     visit.path = path_of(id);
     let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
-    if let Some(path) = super::called_off::instead(&showtime).await {
+    if let Some(path) = super::cancelled::instead(&showtime).await {
         return visit.go_on(&path, None, None);
     }
     let bill = bill_of(&desk, &showtime).await;

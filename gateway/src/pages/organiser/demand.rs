@@ -3,7 +3,7 @@
 use crate::services::{COMPARED_MAX, Desk, ShowDemand};
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
-use crate::pages::values::{moment, money, show};
+use crate::pages::view_models::{moment, money, show};
 use crate::pages::visit::{FrameSettings, Visit, patiently};
 use crate::tokens::Caller;
 use axum::extract::RawQuery;

@@ -10,26 +10,26 @@
 //! `post`: mail and webhooks.
 
 pub(super) mod about;
-mod called_off;
+mod cancelled;
 pub(super) mod change;
 pub(super) mod console;
-mod course;
+mod sales_chart;
 pub(super) mod demand;
-mod edited;
-pub(super) mod evenings;
+mod edited_fields;
+pub(super) mod showtimes;
 mod fields;
-mod figures;
-pub(super) mod money;
+mod stats;
+pub(super) mod finance;
 pub(super) mod order;
-mod order_books;
+mod order_transactions;
 pub(super) mod orders;
 pub(super) mod planner;
-pub(super) mod post;
-mod question;
+pub(super) mod notifications;
+mod refund_confirmation;
 pub(super) mod report;
 mod seat_plan;
 pub(super) mod seats;
-mod seen;
+mod edit_conflicts;
 pub(super) mod sign_in;
 pub(super) mod terms;
 mod transfer_terms;

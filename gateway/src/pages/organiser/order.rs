@@ -1,18 +1,18 @@
 //! One order, for organisers who help its buyer: its history, refunds, another address, a link to the tickets.
 
-use super::edited::Refused;
-use super::order_books::books;
+use super::edited_fields::Refused;
+use super::order_transactions::books;
 use super::orders::standing;
-use super::question::{ask, refund_row};
-use super::seen::{Field, marks, take_in};
+use super::refund_confirmation::{ask, refund_row};
+use super::edit_conflicts::{Field, marks, take_in};
 use crate::services::{OrderHere, Part, left_of, write_places};
 use crate::http::extract::{Id, Query};
 use crate::http::links::{place_link, short_link};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::people::log;
-use crate::pages::scene::bill_of;
-use crate::pages::values::{items, moment, money, order_number, show};
+use crate::pages::identity::audit_log;
+use crate::pages::showtime_context::bill_of;
+use crate::pages::view_models::{items, moment, money, order_number, show};
 use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -257,7 +257,7 @@ pub(super) async fn draw(
     // An order can be seen while the directory, which keeps the log, does not answer.
     let deeds = desk.see_deeds(showtime.info.organisation, None, Some(id.to_string()), DEEDS_MAX);
     if let Ok(Ok(deeds)) = tokio::time::timeout(DEEDS_PATIENCE, deeds).await {
-        visit.details.deeds = deeds.into_iter().rev().map(|(_, deed)| log::row(deed, zone.as_deref())).collect();
+        visit.details.deeds = deeds.into_iter().rev().map(|(_, deed)| audit_log::row(deed, zone.as_deref())).collect();
     }
     visit.details.ticket.number = order_number(id);
     if order.state == OrderState::Completed {

@@ -1,13 +1,13 @@
 //! The orders of a house: searched by what buyers say on the phone, and refunded several at once.
 
-use super::question::{ask, empty_row, refund_row};
+use super::refund_confirmation::{ask, empty_row, refund_row};
 use crate::services::{Desk, OrderHere, OrderSearch, Part, write_places};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::cache::OnTheBill;
 use crate::pages::form::Form;
-use crate::pages::scene::bill_of;
-use crate::pages::values::{moment, money, show};
+use crate::pages::showtime_context::bill_of;
+use crate::pages::view_models::{moment, money, show};
 use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
 use crate::tokens::Caller;
 use axum::response::Response;

@@ -5,7 +5,7 @@ use super::seats::area_places;
 use crate::services::{Guests, Movements, Sums, last_name, quantity, wheelchair_spaces, write_places, write_seats};
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
-use crate::pages::values::{moment, money, show};
+use crate::pages::view_models::{moment, money, show};
 use crate::pages::visit::{FrameSettings, Visit, patiently};
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -72,7 +72,7 @@ pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visi
     let desk = visit.desk.clone();
     let (guests, states) =
         futures::try_join!(patiently(|| desk.see_guests(caller, id)), patiently(|| desk.see_states(caller, id)))?;
-    if let Some(path) = super::called_off::instead(&guests.showtime).await {
+    if let Some(path) = super::cancelled::instead(&guests.showtime).await {
         return visit.go_on(&path, None, None);
     }
     let (now, heading) = (desk.clock.now(), desk.house_name(guests.showtime.info.organisation).await);

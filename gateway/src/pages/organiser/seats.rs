@@ -1,13 +1,13 @@
 //! Seats that are blocked or reserved for a channel. Organisers choose them on the map, or write them as text.
 
-use super::seen::short;
+use super::edit_conflicts::short;
 use crate::services::{AreaNow, BlocksChanged, Desk, Done, MadeCode, read_seats, write_seats};
-use crate::common::fault::out_of_bounds;
+use crate::common::error::out_of_bounds;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::scene::bill_of;
-use crate::pages::values::{moment, show};
+use crate::pages::showtime_context::bill_of;
+use crate::pages::view_models::{moment, show};
 use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -282,7 +282,7 @@ async fn draw(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: Extras) 
     let desk = visit.desk.clone();
     visit.path = path_of(id);
     let (showtime, blocks) = patiently(|| desk.see_blocks(caller, id)).await?;
-    if let Some(path) = super::called_off::instead(&showtime).await {
+    if let Some(path) = super::cancelled::instead(&showtime).await {
         return visit.go_on(&path, None, None);
     }
     let bill = bill_of(&desk, &showtime).await;

@@ -1,11 +1,11 @@
 //! From a link to a session. Opening the link changes nothing, since programs open links too to show a preview. The
 //! button uses the link up, on all gateways.
 
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use crate::http::problem::Problem;
 use crate::http::session;
 use crate::pages::form::Form;
-use crate::pages::people::sign_in::sign_out;
+use crate::pages::identity::sign_in::sign_out;
 use crate::pages::visit::{FrameSettings, Visit, patiently};
 use axum::extract::Path;
 use axum::response::Response;

@@ -2,18 +2,18 @@
 //! for choosing and paying. The form is turned into the body of `PATCH /showtimes/{id}/sale`, so both have the same
 //! checks.
 
-use super::edited::Refused;
+use super::edited_fields::Refused;
 use super::fields::{Wrongs, number, typed};
-use super::planner::clock::Clock;
-use super::seen::{Field, marks, take_in};
+use super::planner::local_time::Clock;
+use super::edit_conflicts::{Field, marks, take_in};
 use super::transfer_terms;
 use crate::services::{Desk, Hindrance, OwnGroup, SaleChange, Way};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::cache::{OnTheBill, Showtime, Status};
 use crate::pages::form::Form;
-use crate::pages::scene::bill_of;
-use crate::pages::values::{moment, show};
+use crate::pages::showtime_context::bill_of;
+use crate::pages::view_models::{moment, show};
 use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
 use crate::tokens::Caller;
 use axum::response::Response;
@@ -346,7 +346,7 @@ async fn draw(
     visit.path = format!("/organiser/showtimes/{id}/sale");
     let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
     let status = patiently(|| showtime.status_now()).await?;
-    if let Some(path) = super::called_off::instead(&showtime).await {
+    if let Some(path) = super::cancelled::instead(&showtime).await {
         return visit.go_on(&path, None, None);
     }
     let bill = bill_of(&desk, &showtime).await;

@@ -1,7 +1,7 @@
 //! The form in which organisers say how long the orders of a sale wait for a transfer.
 
-use super::edited::{Refused, Wrongs, forms};
-use super::planner::clock::Clock;
+use super::edited_fields::{Refused, Wrongs, forms};
+use super::planner::local_time::Clock;
 use crate::cache::Showtime;
 use crate::pages::form::Form;
 use std::collections::BTreeMap;

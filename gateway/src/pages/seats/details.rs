@@ -1,11 +1,11 @@
 //! What the page of the seats shows besides its view: special seats, limits, and an offer.
 
-use super::wishes::{self, Asked};
+use super::preferences::{self, Asked};
 use crate::services::{Desk, Reason, Wishes, quantity};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
-use crate::pages::scene::Scene;
-use crate::pages::values::{items, kinds, total};
+use crate::pages::showtime_context::Scene;
+use crate::pages::view_models::{items, kinds, total};
 use vestibule_engine::{Places, SeatId};
 use vestibule_web::View;
 use vestibule_web::views::{OfferReason, SeatDetails, SeatOffer, Seats};
@@ -37,7 +37,7 @@ pub(in crate::pages) async fn details(
     details.bought = scene.standing.taken.saturating_sub(held.map_or(0, |hold| quantity(&hold.places)));
     let best = &view.best;
     let named = |name: &String| Some(name.clone()).filter(|name| !name.is_empty());
-    details.wishes = wishes::encoded(&Wishes {
+    details.wishes = preferences::encoded(&Wishes {
         quantity: best.quantity,
         section: named(&best.section),
         category: named(&best.category),
@@ -64,7 +64,7 @@ async fn offer(
     let count = |seats: &[SeatId]| u32::try_from(seats.len()).unwrap_or(u32::MAX);
     let in_basket = held.map_or(0, |hold| quantity(&hold.places));
     let wishes = (asked == Asked::Wishes || mine.is_empty()).then(|| {
-        let wishes = wishes::of_query(query);
+        let wishes = preferences::of_query(query);
         Wishes { quantity: wishes.quantity.max(1), ..wishes }
     });
     let wanted = wishes.as_ref().map_or(count(mine) + 1, |wishes| wishes.quantity);

@@ -7,8 +7,8 @@
 //!   discarded, within limits: the rest of a head by [`FinalResponse`], of a body by [`DrainedBody`].
 
 use crate::server::edge::Edge;
-use crate::server::head::head_too_large;
-use crate::server::protect::protect;
+use crate::server::header_limits::head_too_large;
+use crate::server::security_headers::protect;
 use crate::http::problem::Problem;
 use bytes::Bytes;
 use http::{HeaderMap, StatusCode};

@@ -7,7 +7,7 @@ mod listener;
 mod write_timeout;
 
 use super::gateway::Gateway;
-use super::head::{HEAD_LEN_MAX, HEADERS_MAX, HTTP2_HEAD_LEN_MAX};
+use super::header_limits::{HEAD_LEN_MAX, HEADERS_MAX, HTTP2_HEAD_LEN_MAX};
 use crate::services::watch_clock;
 use crate::http::connection::Connection;
 use axum::extract::ConnectInfo;

@@ -4,7 +4,7 @@ use super::offers::{Offer, Sight, Wishes};
 use super::{HeldHere, SeatRequest};
 use crate::services::channels::Channel;
 use crate::services::state::Desk;
-use crate::common::fault::Fault;
+use crate::common::error::Fault;
 use crate::common::idempotency::IdempotencyKey;
 use crate::tokens::Caller;
 use std::sync::Arc;

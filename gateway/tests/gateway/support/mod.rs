@@ -2,10 +2,10 @@
 #![allow(unreachable_pub, reason = "it is all for the tests")]
 
 pub mod browser;
-pub mod described;
+pub mod openapi_validation;
 pub mod nodes;
-pub mod people;
-pub mod post;
+pub mod identity;
+pub mod notifications;
 pub mod shop;
 
 use aws_lc_rs::encoding::{AsDer, Pkcs8V1Der};
@@ -281,7 +281,7 @@ impl Cluster for LocalCluster {
             }
             self.stalled.subscribe().wait_for(|stalled| !stalled).await.unwrap();
             // Tests count the commands of a request, and let one of them fail. Those of the audit log are none of these.
-            let counts = !people::is_of_log(group, &envelope);
+            let counts = !identity::is_of_log(group, &envelope);
             let fault = if self.is_too_new(group, &envelope) {
                 Some(Fault::LowLevel)
             } else {
@@ -732,7 +732,7 @@ impl Call<'_> {
         let response = self.world.router.clone().oneshot(request).await.unwrap();
         let (parts, body) = response.into_parts();
         let body = body.collect().await.unwrap().to_bytes();
-        described::check(&method, &path, &self.body, (parts.status, &parts.headers, &body));
+        openapi_validation::check(&method, &path, &self.body, (parts.status, &parts.headers, &body));
         Answer { status: parts.status, headers: parts.headers, body }
     }
 }

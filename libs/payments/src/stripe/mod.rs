@@ -4,10 +4,10 @@
 //! disputes name.
 
 mod amounts;
-mod notices;
+mod webhooks;
 
-use crate::pace::{Limits, Pace};
-use crate::wire::{self, Call, Transport, Wire};
+use crate::rate_limit::{Limits, Pace};
+use crate::api_client::{self, Call, Transport, Wire};
 use crate::{
     Abilities, Asked, BadNotice, Begin, Begun, Cancel, Cause, Notice, Payment, Provider, ProviderError, Repay, Return,
     ReturnState, Status,
@@ -95,7 +95,7 @@ impl Stripe {
         limits: Limits,
     ) -> Result<Self, http::Error> {
         let others = [("stripe-version", version), ("content-type", "application/x-www-form-urlencoded")];
-        let (headers, base, pace) = (wire::headers(key, &others)?, base.to_owned(), Pace::new(limits));
+        let (headers, base, pace) = (api_client::headers(key, &others)?, base.to_owned(), Pace::new(limits));
         let wire = Wire { transport, base, headers, pace, reason: |body| body["error"]["message"].as_str() };
         Ok(Self { wire, secrets, is_test: is_test_key(key) })
     }
@@ -195,7 +195,7 @@ impl Provider for Stripe {
             let key = Some(format!("{payment}-{}", begin.begun_at.0));
             let session: Session =
                 self.wire.ask(Call::post("begin", "/v1/checkout/sessions".to_owned(), key, body)).await?;
-            wire::away(session.id, session.url)
+            api_client::away(session.id, session.url)
         })
     }
 
@@ -252,7 +252,7 @@ impl Provider for Stripe {
 
     fn notice(&self, headers: &[(&str, &str)], body: &[u8], now: Timestamp) -> Result<Option<Notice>, BadNotice> {
         let signature = headers.iter().find(|(name, _)| *name == "stripe-signature").ok_or(BadNotice::Forged)?.1;
-        notices::check(signature, body, &self.secrets, now)?;
-        notices::read(body)
+        webhooks::check(signature, body, &self.secrets, now)?;
+        webhooks::read(body)
     }
 }

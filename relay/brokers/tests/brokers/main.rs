@@ -5,4 +5,4 @@
 mod real;
 mod settings;
 #[cfg(all(feature = "nats", feature = "kafka", feature = "rabbitmq"))]
-mod story;
+mod scenario;

@@ -1,6 +1,6 @@
 //! Against the brokers themselves.
 
-use crate::story::{broker, is_refused, messages, play};
+use crate::scenario::{broker, is_refused, messages, play};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::{TcpListener, TcpStream};

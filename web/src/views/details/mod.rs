@@ -2,14 +2,14 @@
 
 mod about;
 mod cluster;
-mod line;
+mod queue;
 mod office;
 mod pay;
 mod seats;
 
 pub use about::*;
 pub use cluster::*;
-pub use line::*;
+pub use queue::*;
 pub use office::*;
 pub use pay::*;
 pub use seats::*;

@@ -1,6 +1,6 @@
 //! The parts of random commands: most fit the state of the model, and some are refused for one reason or another.
 
-use crate::dice::Dice;
+use crate::test_rng::Dice;
 use crate::directory::model::{Model, ModelVenue};
 use crate::directory::tests::{map, new_map};
 use crate::*;

@@ -28,15 +28,15 @@ mod any;
 mod catalogue;
 mod cluster;
 mod group;
-mod groups;
-mod people;
+mod scaling;
+mod identity;
 mod settings;
 mod showtimes;
 mod staff;
 
 use super::script::{self, Words};
 use super::*;
-use crate::dice::Dice;
+use crate::test_rng::Dice;
 use crate::directory::model::Model;
 use crate::precedence::{Case, Row, in_order, in_turn};
 use std::mem::discriminant;
@@ -69,10 +69,10 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
         cluster::entries(),
         catalogue::entries(),
         showtimes::entries(),
-        people::entries(),
+        identity::entries(),
         amend::entries(),
         settings::entries(),
-        groups::entries(),
+        scaling::entries(),
         staff::entries(),
     ];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)

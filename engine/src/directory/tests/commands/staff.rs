@@ -1,7 +1,7 @@
 //! The command about teams and keys.
 
 use super::*;
-use crate::people::tests::{api_key, turn};
+use crate::identity::tests::{api_key, turn};
 
 pub(super) fn entries() -> Vec<Entry> {
     let (erasure, begin) = (Erasure::Account(ADMIN), TeamChange::Begin("refund".into(), vec!["o1".into()]));

@@ -1,6 +1,6 @@
 //! The parts of random commands. Most fit the state of the model, some do not.
 
-use crate::dice::Dice;
+use crate::test_rng::Dice;
 use crate::shard::model::{At, Model, ModelTicket};
 use crate::shard::tests::{GROUP, eur, small_venue};
 use crate::*;

@@ -24,16 +24,16 @@ mod amend;
 pub(super) mod any;
 mod group;
 mod holds;
-mod line;
+mod queue;
 mod money;
-pub(super) mod people;
-mod post;
+pub(super) mod identity;
+mod notifications;
 mod relays;
 mod sale;
 mod transactions;
 
 use super::*;
-use crate::dice::Dice;
+use crate::test_rng::Dice;
 use crate::precedence::{Case, Row, in_order, in_turn};
 use crate::shard::model::{At, Model, Show};
 use any::Subject;
@@ -92,14 +92,14 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
     let topics = [
         group::entries(),
         sale::entries(),
-        line::entries(),
+        queue::entries(),
         holds::entries(),
         money::entries(),
         amend::entries(),
         transactions::entries(),
-        post::entries(),
+        notifications::entries(),
         relays::entries(),
-        people::entries(),
+        identity::entries(),
     ];
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });
@@ -138,7 +138,7 @@ pub(super) fn random(dice: &mut Dice, model: &Model) -> ShardCommand {
 
 /// A random command of relays, or else of the post.
 pub(super) fn random_of_topic(dice: &mut Dice, model: &Model, is_of_relays: bool) -> ShardCommand {
-    static TOPICS: LazyLock<[Vec<Entry>; 2]> = LazyLock::new(|| [post::entries(), relays::entries()]);
+    static TOPICS: LazyLock<[Vec<Entry>; 2]> = LazyLock::new(|| [notifications::entries(), relays::entries()]);
     let topic = &TOPICS[usize::from(is_of_relays)];
     let entry = dice.pick(&Vec::from_iter(topic.iter().flat_map(|entry| vec![entry; entry.weight as usize])));
     let showtime = ShowtimeId::new(GROUP, 1 + dice.below(2));

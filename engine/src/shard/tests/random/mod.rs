@@ -5,13 +5,13 @@
 //! machine is rebuilt from that store and the commands since: it must be the same to the byte, and goes on.
 
 mod kinds;
-mod people;
-mod post;
+mod identity;
+mod notifications;
 
 use super::commands::{self, ENTRIES, any};
 use super::{GROUP, load, precedence, seat_names, time};
 use crate::bounds::Bounds;
-use crate::dice::Dice;
+use crate::test_rng::Dice;
 use crate::precedence::name_of;
 use crate::shard::model::{At, Model};
 use crate::*;
@@ -76,7 +76,7 @@ impl Pair {
             Move::Drain => {
                 self.stored.merge(self.shard.drain_dirty());
                 self.since.clear();
-                super::tidying::pack_all(&mut self.shard);
+                super::compression::pack_all(&mut self.shard);
                 Ok(())
             }
             Move::Restart => {
@@ -461,7 +461,7 @@ impl Maker {
         let request = dice.one_in(2).then(|| RequestId(u128::from(dice.below(1 << 40))));
         let command = match self.favours_relays.filter(|_| dice.one_in(3)) {
             Some(is_of_relays) => commands::random_of_topic(dice, model, is_of_relays),
-            None if self.favours_people && dice.one_in(4) => commands::people::random(dice, model),
+            None if self.favours_people && dice.one_in(4) => commands::identity::random(dice, model),
             None => commands::random(dice, model),
         };
         let fresh = Envelope { request, command };

@@ -1,10 +1,10 @@
 //! What others have saved of a draft since a page was opened: see [`seen`](super::super::seen). The page also has the
 //! version of the draft, so that a whole draft is only published or discarded as it was shown.
 
-use super::scene::Scene;
+use super::context::Scene;
 use super::step::Step;
 use crate::pages::form::Form;
-use crate::pages::organiser::seen::{Field, marks, take_in as take_in_fields};
+use crate::pages::organiser::edit_conflicts::{Field, marks, take_in as take_in_fields};
 use vestibule_web::views::{PlanStep, SavedField};
 
 /// The version that the page showed.

@@ -77,7 +77,7 @@ pub(super) fn of_venue(venue: Option<&VenueDetails>, zone: Option<&str>) -> Opti
 
 #[cfg(test)]
 mod tests {
-    use super::super::clock::ZONES;
+    use super::super::local_time::ZONES;
     use super::*;
     use vestibule_api::money::currencies;
 

@@ -1,6 +1,6 @@
 //! The addresses of the planner: shows a step, and saves it.
 
-use super::scene::Scene;
+use super::context::Scene;
 use super::step::{Step, path_of};
 use super::{changes, limits, prices, publish, schedule, show, venue};
 use crate::services::{Desk, Draft, Gap};

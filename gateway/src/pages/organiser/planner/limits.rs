@@ -1,6 +1,6 @@
 //! Limits: how many seats each buyer gets, how long they may take, and how fast the line moves.
 
-use super::scene::Scene;
+use super::context::Scene;
 use crate::pages::form::Form;
 use crate::pages::organiser::fields::{Wrongs, number, typed};
 use vestibule_engine::{Method, Millis, SEATS_PER_HOLD_MAX};

@@ -9,18 +9,18 @@
 //! from the fields as they were typed (`view`).
 
 mod changes;
-pub(super) mod clock;
+pub(super) mod local_time;
 mod currency;
 mod drawing;
 pub(crate) mod handlers;
 mod limits;
-mod others;
+mod overlaps;
 mod page;
 pub(super) mod prices;
 mod publish;
 mod questions;
 mod review;
-mod scene;
+mod context;
 mod schedule;
 mod show;
 mod step;

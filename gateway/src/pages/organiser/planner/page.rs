@@ -1,12 +1,12 @@
 //! The page of a step.
 
-use super::scene::Scene;
+use super::context::Scene;
 use super::step::Step;
-use super::{changes, limits, others, prices, review, schedule, show, venue};
+use super::{changes, limits, overlaps, prices, review, schedule, show, venue};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::organiser::fields::Wrongs;
-use crate::pages::values::moment;
+use crate::pages::view_models::moment;
 use crate::pages::visit::{FrameSettings, Visit, notice_of};
 use axum::response::Response;
 use http::StatusCode;
@@ -29,7 +29,7 @@ impl Scene {
         if let PlanStep::Review(_) = now {
             visit.details.has_lots = self.outline.sale.lots_until().is_some();
             visit.details.opens_late = self.outline.sale.opens_at.is_some_and(|at| at <= self.now);
-            others::tell_of_others(&self, &mut visit.details).await;
+            overlaps::tell_of_others(&self, &mut visit.details).await;
         }
         visit.details.office.expects_rush = self.outline.crowd.is_hot();
         let zone = self.outline.zone_among(&self.venues);

@@ -1,11 +1,11 @@
 //! Prices. A category without one is not an error in this step: the review lists it.
 
 use super::currency;
-use super::scene::Scene;
+use super::context::Scene;
 use super::venue::seats_by_category;
 use crate::pages::form::Form;
 use crate::pages::organiser::fields::{Wrongs, typed};
-use crate::pages::values::money;
+use crate::pages::view_models::money;
 use vestibule_api::money::currencies;
 use vestibule_engine::{Currency, Money, PRICE_MAX};
 use vestibule_seatlist::{Price, PriceFault};

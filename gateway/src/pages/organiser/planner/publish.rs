@@ -2,8 +2,8 @@
 //! which show takes place, if the venue has another one then. The review asks them.
 
 use super::changes;
-use super::others::{OTHERS_MAX, on_other_plans};
-use super::scene::Scene;
+use super::overlaps::{OTHERS_MAX, on_other_plans};
+use super::context::Scene;
 use super::step::Step;
 use crate::services::{Answers, Named};
 use crate::http::problem::Problem;

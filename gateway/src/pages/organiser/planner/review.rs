@@ -1,10 +1,10 @@
 //! All settings of the draft, how buyers will see them, and what is missing.
 
-use super::scene::Scene;
+use super::context::Scene;
 use super::step::Step;
 use super::{prices, schedule, venue};
 use crate::services::Gap;
-use crate::pages::values::{moment, money};
+use crate::pages::view_models::{moment, money};
 use vestibule_web::views::{Missing, PricedGroup, ReviewStep};
 
 pub(super) fn view(scene: &Scene) -> ReviewStep {

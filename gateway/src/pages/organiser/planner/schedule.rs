@@ -1,6 +1,6 @@
 //! The order in which buyers are admitted, and the times of the sale.
 
-use super::scene::Scene;
+use super::context::Scene;
 use crate::pages::form::Form;
 use crate::pages::organiser::fields::{Wrongs, typed};
 use vestibule_engine::{Method, Timestamp};

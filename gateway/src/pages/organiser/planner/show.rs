@@ -1,8 +1,8 @@
 //! The event and its dates.
 
-use super::scene::Scene;
-use crate::common::fault::Fault;
-use crate::common::typed::{check_line, check_lines, check_name};
+use super::context::Scene;
+use crate::common::error::Fault;
+use crate::common::validation::{check_line, check_lines, check_name};
 use crate::pages::form::Form;
 use crate::pages::organiser::fields::{Wrongs, typed};
 use vestibule_engine::Timestamp;

@@ -1,7 +1,7 @@
 //! The venue: an existing one, or a new one from a file or from a few numbers.
 
-use super::clock::{Clock, ZONES};
-use super::scene::Scene;
+use super::local_time::{Clock, ZONES};
+use super::context::Scene;
 use super::{currency, drawing, questions};
 use crate::services::{Desk, NewVenue, VenueFile, understand};
 use crate::http::problem::Problem;

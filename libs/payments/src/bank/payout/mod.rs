@@ -1,6 +1,6 @@
 //! The payout list of a provider, compared with our ledger line by line.
 
-mod list;
+mod report;
 mod matching;
 #[cfg(test)]
 mod tests;
@@ -53,7 +53,7 @@ pub struct Comparison {
 
 /// Reads a payout list of Stripe or Mollie, as CSV.
 pub fn read(file: &[u8]) -> Result<Vec<Row>, BadFile> {
-    list::read(file)
+    report::read(file)
 }
 
 /// Compares. No line of the ledger is used twice.

@@ -3,7 +3,7 @@
 //! Elements are found by their local names, so that every version is read.
 
 use super::entries::{Entries, with_references};
-use super::{BadFile, Statement, days};
+use super::{BadFile, Statement, dates};
 use crate::amounts::from_decimal;
 use roxmltree::{Document, Node};
 use vestibule_engine::{Currency, Money};
@@ -39,7 +39,7 @@ fn add(entries: &mut Entries, entry: Node<'_, '_>, bad: impl Fn() -> BadFile) ->
     }
     let day = first(entry, &["BookgDt/Dt", "BookgDt/DtTm", "ValDt/Dt", "ValDt/DtTm"]);
     // A date may have a time zone behind it.
-    let day = day.and_then(|day| days::day(day.get(..10)?)).ok_or_else(&bad)?;
+    let day = day.and_then(|day| dates::day(day.get(..10)?)).ok_or_else(&bad)?;
     let amount = money(entry, "Amt").ok_or_else(&bad)?;
     let details = all(entry, "NtryDtls/TxDtls");
     if let Some(parts) = parts(&details, amount) {

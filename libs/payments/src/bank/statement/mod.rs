@@ -1,11 +1,11 @@
 //! Bank statements: CAMT.053, MT940 and CSV.
 
 mod camt;
-pub(super) mod days;
+pub(super) mod dates;
 mod entries;
 mod mt940;
 pub(super) mod numbers;
-mod sheet;
+mod csv_format;
 #[cfg(test)]
 mod tests;
 
@@ -68,6 +68,6 @@ pub fn read(file: &[u8], usual: Currency) -> Result<Statement, BadFile> {
     } else if mt940::is_one(&text) {
         mt940::read(&text)
     } else {
-        sheet::read(&text, usual)
+        csv_format::read(&text, usual)
     }
 }

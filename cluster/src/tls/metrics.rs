@@ -1,0 +1,62 @@
+//! Metrics about certificates, for nodes and gateways.
+
+use super::expiry::{Terms, seconds_left};
+use crate::seams::{Clock, Connector};
+use prometheus_client::collector::Collector;
+use prometheus_client::encoding::{DescriptorEncoder, EncodeMetric};
+use prometheus_client::metrics::MetricType;
+use prometheus_client::metrics::gauge::ConstGauge;
+use std::fmt;
+use std::sync::{Arc, Mutex};
+
+/// Reports how long certificates are still valid. Clones share the list, which may be empty.
+#[derive(Clone)]
+pub struct CertificateFigures {
+    clock: Arc<dyn Clock>,
+    of: Arc<Mutex<Vec<Shown>>>,
+}
+
+/// A certificate's name in the metrics, and the connector that uses it.
+struct Shown {
+    name: &'static str,
+    connector: Arc<dyn Connector>,
+}
+
+impl fmt::Debug for CertificateFigures {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str("CertificateFigures")
+    }
+}
+
+impl CertificateFigures {
+    /// Without certificates yet.
+    pub fn new(clock: Arc<dyn Clock>) -> Self {
+        Self { clock, of: Arc::default() }
+    }
+
+    /// Adds the certificate that `connector` uses, under this name.
+    pub fn add(&self, name: &'static str, connector: Arc<dyn Connector>) {
+        self.of.lock().expect("no holder of this lock panics").push(Shown { name, connector });
+    }
+
+    /// The seconds that each certificate is still valid, by name. All connectors trust the same authority.
+    fn seconds(&self) -> Vec<(&'static str, i64)> {
+        let now = self.clock.now();
+        let of = self.of.lock().expect("no holder of this lock panics");
+        let terms: Vec<(&str, Terms)> =
+            of.iter().filter_map(|shown| Some((shown.name, shown.connector.terms()?))).collect();
+        let authority = terms.iter().map(|(_, terms)| ("authority", terms.authority)).take(1);
+        let own = terms.iter().map(|(name, terms)| (*name, terms.own));
+        own.chain(authority).map(|(name, until)| (name, seconds_left(until, now))).collect()
+    }
+}
+
+impl Collector for CertificateFigures {
+    fn encode(&self, mut encoder: DescriptorEncoder<'_>) -> fmt::Result {
+        let help = "Seconds for which a certificate is good";
+        let mut metric = encoder.encode_descriptor("certificate_left_seconds", help, None, MetricType::Gauge)?;
+        self.seconds().into_iter().try_for_each(|(name, seconds)| {
+            ConstGauge::new(seconds).encode(metric.encode_family(&[("certificate", name)])?)
+        })
+    }
+}

@@ -1,0 +1,429 @@
+//! What the directory knows of people and keys.
+
+use super::audit_log::Deeds;
+use super::*;
+use crate::group_state::{check_email, check_text};
+use crate::row::{CorruptRow, Row, RowWriter};
+use crate::stored_map::StoredMap;
+use crate::{KeyAlgorithm, Millis, OrganisationId, Outcome, TokenKey, UserId};
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Bound;
+
+const TABLE_COMMON: u8 = 0x27;
+const TABLE_TEAMS: u8 = 0x28;
+const TABLE_ERASURES: u8 = 0x2b;
+pub(crate) const TABLES: std::ops::RangeInclusive<u8> = TABLE_COMMON..=TABLE_ERASURES;
+
+/// For how long an erasure is remembered, and how many at most.
+const ERASURE_LIFE: Millis = Millis::from_secs(400 * 24 * 60 * 60);
+const ERASURES_MAX: usize = 1_000_000;
+/// The most former keys, and the most issuers.
+const KEPT_MAX: usize = 64;
+
+/// What a command needs to know of the rest of the directory.
+pub(crate) struct Around<'a> {
+    pub(crate) now: Timestamp,
+    pub(crate) groups: u32,
+    pub(crate) keys: &'a [TokenKey],
+    pub(crate) keys_version: u64,
+    pub(crate) has_house: &'a dyn Fn(OrganisationId) -> bool,
+}
+
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+struct Common {
+    account_groups: u32,
+    issuers: Vec<String>,
+    former: Vec<FormerKey>,
+    operators: Vec<OperatorKey>,
+    operator: Option<TokenKey>,
+}
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Roster {
+    common: StoredMap<0, Common>,
+    teams: StoredMap<1, Team>,
+    deeds: Deeds,
+    /// By [`erasure_key`].
+    erasures: StoredMap<3, (Erasure, bool)>,
+    /// The keys of those that are not carried out. Derived.
+    undone: BTreeSet<[u64; 3]>,
+    /// Derived.
+    memberships: BTreeSet<(UserId, OrganisationId)>,
+}
+
+/// What a change writes into the log: the action, and its detail.
+type Said = Option<(&'static str, Vec<String>)>;
+
+fn erasure_key(at: Timestamp, erasure: Erasure) -> [u64; 3] {
+    let [high, low] = halves(fingerprint(&[&crate::codec::encode(&erasure)]));
+    [at.0, high, low]
+}
+
+fn check_key(key: &TokenKey) -> Result<(), Refusal> {
+    check_text("kid", &key.kid, 1, 64)?;
+    if (1..=8_192).contains(&key.der.len()) {
+        Ok(())
+    } else {
+        Err(Refusal::out_of_bounds("der", "not 1 to 8192 bytes"))
+    }
+}
+
+fn check_operator(private: &TokenKey, public: &OperatorKey) -> Result<(), Refusal> {
+    check_key(private).and(check_text("kid", &public.kid, 1, 64))?;
+    check_room("bytes of a key", public.modulus.len() + public.exponent.len(), 2_049)
+}
+
+impl Roster {
+    fn common(&self) -> Common {
+        self.common.get(&[]).cloned().unwrap_or_default()
+    }
+
+    /// Executes a command. After [`TurnKeys`] the caller installs the new keys.
+    pub(crate) fn execute(&mut self, command: &StaffCommand, around: &Around<'_>) -> Result<Outcome, Refusal> {
+        let now = around.now;
+        let (common, version) = match command {
+            StaffCommand::Team(house, ..) if !(around.has_house)(*house) => return Err(Refusal::NoSuchOrganisation),
+            StaffCommand::Team(house, by, change) => return self.change_team(*house, by, change, now),
+            &StaffCommand::NoteErasure(erasure, at, is_done) => return self.note_erasure(erasure, at, is_done, now),
+            StaffCommand::FixAccountGroups => {
+                let common = self.common();
+                let groups = [common.account_groups, around.groups].into_iter().find(|groups| *groups > 0);
+                let account_groups = groups.ok_or(Refusal::NoGroups)?;
+                (Common { account_groups, ..common }, account_groups.into())
+            }
+            StaffCommand::NoteIssuer(issuer) => {
+                check_text("issuer", issuer, 1, 300)?;
+                let mut common = self.common();
+                common.issuers.retain(|other| other != issuer);
+                check_room("issuers", common.issuers.len(), KEPT_MAX)?;
+                common.issuers.push(issuer.clone());
+                (common, 0)
+            }
+            StaffCommand::PutOperatorKey(private, public) => {
+                check_operator(private, public)?;
+                let mut common = self.common();
+                if common.operator.is_none() {
+                    (common.operator, common.operators) = (Some(private.clone()), vec![public.clone()]);
+                }
+                (common, 0)
+            }
+            StaffCommand::TurnKeys(ask) => (self.turned(ask, around)?, around.keys_version + 1),
+        };
+        self.common.insert([], common);
+        Ok(Outcome::Stored { version })
+    }
+
+    fn turned(&self, ask: &TurnKeys, around: &Around<'_>) -> Result<Common, Refusal> {
+        let (mut common, now, (private, public)) = (self.common(), around.now, &ask.operator);
+        ask.keys.iter().try_for_each(check_key).and(check_operator(private, public))?;
+        let kinds: BTreeSet<KeyAlgorithm> = ask.keys.iter().map(|key| key.algorithm).collect();
+        if kinds.len() != 2 || ask.keys.len() != 2 {
+            return Err(Refusal::out_of_bounds("keys", "there has to be one of each algorithm"));
+        }
+        if ask.expected_version != around.keys_version {
+            return Err(Refusal::VersionMismatch { expected: ask.expected_version, actual: around.keys_version });
+        }
+        // A token names its key, so no name may stand for two.
+        let known = around.keys.iter().chain(common.former.iter().map(|former| &former.key)).map(|key| &key.kid);
+        let mut kids: BTreeSet<&String> = known.chain(common.operators.iter().map(|key| &key.kid)).collect();
+        if !ask.keys.iter().map(|key| &key.kid).chain([&public.kid]).all(|kid| kids.insert(kid)) {
+            return Err(Refusal::InUse);
+        }
+        let until = now + ask.overlap.unwrap_or_default();
+        common.former.extend(around.keys.iter().map(|key| FormerKey { key: key.clone(), trusted_until: until }));
+        common.former.iter_mut().for_each(|former| former.trusted_until = former.trusted_until.min(until));
+        common.former.retain(|former| ask.overlap.is_some() && now < former.trusted_until + RETIRED_FOR);
+        common.former.drain(..common.former.len().saturating_sub(KEPT_MAX));
+        common
+            .operators
+            .iter_mut()
+            .for_each(|key| key.trusted_until = Some(key.trusted_until.unwrap_or(until).min(until)));
+        common.operators.retain(|key| key.trusted_until > Some(now));
+        common.operators.drain(..common.operators.len().saturating_sub(KEPT_MAX));
+        common.operators.push(public.clone());
+        Ok(Common { operator: Some(private.clone()), ..common })
+    }
+
+    fn note_erasure(
+        &mut self,
+        erasure: Erasure,
+        at: Timestamp,
+        is_done: bool,
+        now: Timestamp,
+    ) -> Result<Outcome, Refusal> {
+        let key = erasure_key(at, erasure);
+        check_room("erasures under way", self.undone.len() * usize::from(!is_done), ERASURES_MAX / 10)?;
+        self.erasures.insert(key, (erasure, is_done));
+        _ = if is_done { self.undone.remove(&key) } else { self.undone.insert(key) };
+        let is_old = |key: &[u64; 3]| Timestamp(key[0]) + ERASURE_LIFE < now || self.erasures.len() > ERASURES_MAX;
+        for key in self.erasures.keys().copied().take(2).filter(is_old).collect::<Vec<_>>() {
+            self.erasures.remove(key);
+            self.undone.remove(&key);
+        }
+        Ok(Outcome::Done)
+    }
+
+    fn change_team(
+        &mut self,
+        house: OrganisationId,
+        by: &Actor,
+        change: &TeamChange,
+        now: Timestamp,
+    ) -> Result<Outcome, Refusal> {
+        if let Actor::Person(_, name) | Actor::Key(_, name) = by {
+            check_text("name", name, 0, 400)?;
+        }
+        let deed = |action: &str, subjects, detail, is_done| Deed {
+            at: now,
+            by: by.clone(),
+            action: action.into(),
+            subjects,
+            detail,
+            is_done,
+        };
+        let before = self.teams.get(&[house.0]);
+        match change {
+            TeamChange::Conclude(number, more) => {
+                return self.deeds.conclude(house, *number, more.as_deref()).map(|()| Outcome::Done);
+            }
+            TeamChange::SetClosed(_) => {}
+            _ if before.is_some_and(|team| team.is_closed) => return Err(Denial::Closed.into()),
+            TeamChange::Begin(action, subjects) => {
+                return Ok(Outcome::Stored {
+                    version: self.deeds.add(house, deed(action, subjects.clone(), Vec::new(), false))?,
+                });
+            }
+            _ => {}
+        }
+        let mut team = before.cloned().unwrap_or_default();
+        team.invitations.retain(|_, invitation| now < invitation.ends_at);
+        let has_admin = |team: &Team| team.members.values().any(|member| member.rank == Rank::Admin);
+        team.check_actor(by, change)?;
+        let said = team.change(by, change, now)?;
+        if before.is_some_and(has_admin) && !has_admin(&team) && !team.is_closed {
+            return Err(Denial::LastAdmin.into());
+        }
+
+        before
+            .into_iter()
+            .flat_map(|team| team.members.keys())
+            .for_each(|user| _ = self.memberships.remove(&(*user, house)));
+        self.memberships.extend(team.members.keys().map(|user| (*user, house)));
+        self.teams.insert([house.0], team);
+        said.map(|(action, detail)| self.deeds.add(house, deed(action, Vec::new(), detail, true))).transpose()?;
+        Ok(Outcome::Done)
+    }
+
+    /// Answers a query. `name_of` gives the name of a house, and `session` the end of an operator's sign-in.
+    pub(crate) fn answer(
+        &self,
+        query: &StaffQuery,
+        around: &Around<'_>,
+        name_of: impl Fn(OrganisationId) -> String,
+        session: impl Fn(u128) -> Option<Timestamp>,
+    ) -> StaffAnswer {
+        let (none, common) = (Team::default(), self.common.get(&[]));
+        let team = |house: OrganisationId| self.teams.get(&[house.0]).unwrap_or(&none);
+        match query {
+            StaffQuery::AccountGroups => StaffAnswer::AccountGroups(common.map_or(0, |common| common.account_groups)),
+            StaffQuery::Keys => {
+                let Common { issuers, former, operators, .. } = self.common();
+                let (version, keys) = (around.keys_version, around.keys.to_vec());
+                StaffAnswer::Keys(Box::new(KeySet { version, keys, former, operators, issuers }))
+            }
+            StaffQuery::OperatorKey => StaffAnswer::OperatorKey(common.and_then(|common| common.operator.clone())),
+            StaffQuery::OperatorSession(hash) => StaffAnswer::OperatorSession(session(*hash)),
+            StaffQuery::Team(house) => StaffAnswer::Team(Box::new(team(*house).clone())),
+            &StaffQuery::Excerpt(house, user, key) => {
+                let Team { members, keys, retention_months, is_closed, .. } = team(house);
+                StaffAnswer::Team(Box::new(Team {
+                    members: user.and_then(|user| Some((user, members.get(&user)?.clone()))).into_iter().collect(),
+                    invitations: BTreeMap::new(),
+                    keys: key.and_then(|id| Some((id, keys.get(&id)?.clone()))).into_iter().collect(),
+                    retention_months: *retention_months,
+                    is_closed: *is_closed,
+                }))
+            }
+            &StaffQuery::Memberships(user) => {
+                let houses = self.memberships.range((user, OrganisationId(0))..=(user, OrganisationId(u64::MAX)));
+                StaffAnswer::Memberships(
+                    houses
+                        .take(200)
+                        .map(|&(_, house)| (house, name_of(house), team(house).members[&user].rank))
+                        .collect(),
+                )
+            }
+            StaffQuery::Deeds { house, before, subject, limit } => {
+                StaffAnswer::Deeds(self.deeds.page(*house, *before, subject.as_deref(), *limit))
+            }
+            StaffQuery::Houses => {
+                let short = |Team { members, retention_months, is_closed, .. }: &Team| TeamSummary {
+                    members: members.len() as u64,
+                    retention_months: *retention_months,
+                    is_closed: *is_closed,
+                };
+                StaffAnswer::Houses(
+                    self.teams.iter().map(|(&[house], team)| (OrganisationId(house), short(team))).collect(),
+                )
+            }
+            &StaffQuery::Erasures(after, only_undone) => {
+                let rest = (
+                    after.map_or(Bound::Unbounded, |(at, erasure)| Bound::Excluded(erasure_key(at, erasure))),
+                    Bound::Unbounded,
+                );
+                let keys: Box<dyn Iterator<Item = &[u64; 3]>> = match only_undone {
+                    true => Box::new(self.undone.range(rest)),
+                    false => Box::new(self.erasures.range(rest).map(|(key, _)| key)),
+                };
+                StaffAnswer::Erasures(keys.take(1_000).map(|key| (Timestamp(key[0]), self.erasures[key].0)).collect())
+            }
+        }
+    }
+
+    pub(crate) fn write_all(&self, rows: &mut RowWriter) {
+        self.common.write_all(TABLE_COMMON, rows);
+        self.teams.write_all(TABLE_TEAMS, rows);
+        self.deeds.write_all(rows);
+        self.erasures.write_all(TABLE_ERASURES, rows);
+    }
+
+    pub(crate) fn write_dirty(&mut self, rows: &mut RowWriter) {
+        self.common.write_dirty(TABLE_COMMON, rows);
+        self.teams.write_dirty(TABLE_TEAMS, rows);
+        self.deeds.write_dirty(rows);
+        self.erasures.write_dirty(TABLE_ERASURES, rows);
+    }
+
+    pub(crate) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
+        match table {
+            TABLE_COMMON => self.common.load(row),
+            TABLE_TEAMS => {
+                let [house] = self.teams.load(row).and(row.key_parts())?;
+                self.memberships.extend(self.teams[&[house]].members.keys().map(|user| (*user, OrganisationId(house))));
+                Ok(())
+            }
+            TABLE_ERASURES => {
+                let key = self.erasures.load(row).and(row.key_parts())?;
+                self.undone.extend((!self.erasures[&key].1).then_some(key));
+                Ok(())
+            }
+            _ => self.deeds.load(table, row),
+        }
+    }
+}
+
+impl Team {
+    /// A gateway learns of a removal some seconds late. In that time nobody may make themselves a way back in.
+    fn check_actor(&self, by: &Actor, change: &TeamChange) -> Result<(), Refusal> {
+        let Actor::Person(user, _) = by else { return Ok(()) };
+        let rank = self.members.get(user).map(|member| member.rank);
+        let may = match change {
+            TeamChange::Invite(..) | TeamChange::SetRank(..) => rank == Some(Rank::Admin),
+            TeamChange::Remove(other) if other != user => rank == Some(Rank::Admin),
+            TeamChange::AddKey(..) => rank.is_some(),
+            _ => true,
+        };
+        if may { Ok(()) } else { Err(Refusal::NoSuchUser) }
+    }
+
+    fn change(&mut self, by: &Actor, change: &TeamChange, now: Timestamp) -> Result<Said, Refusal> {
+        let said = |action, detail: &[&str]| Some((action, detail.iter().map(|&word| word.to_owned()).collect()));
+        Ok(match change {
+            TeamChange::Invite(id, ..) if self.invitations.contains_key(id) => None,
+            &TeamChange::Invite(id, ref email, rank, language) => {
+                check_email(email)?;
+                let key = AddressKey::of_mail(email);
+                if self.members.values().any(|member| AddressKey::of_mail(&member.email) == key) {
+                    return Err(Refusal::AlreadyExists);
+                }
+                self.invitations.retain(|_, other| AddressKey::of_mail(&other.email) != key);
+                check_room("invitations", self.invitations.len(), 100)?;
+                let (email, by, ends_at) = (email.clone(), by.clone(), now + INVITATION_LIFE);
+                self.invitations
+                    .insert(id, Invitation { email: email.clone(), rank, language, by, ends_at, secrets: Vec::new() });
+                said("invite", &[&email, rank.as_str()])
+            }
+            TeamChange::Seal(id, secret) => {
+                let secrets = &mut self.invitations.get_mut(id).ok_or(Refusal::NoSuchSignIn)?.secrets;
+                secrets.insert(0, *secret);
+                secrets.truncate(3);
+                None
+            }
+            TeamChange::Withdraw(id) => {
+                said("withdraw", &[&self.invitations.remove(id).ok_or(Refusal::NoSuchSignIn)?.email])
+            }
+            TeamChange::Accept(id, secret, confirmed) => {
+                let Actor::Person(user, name) = by else { return Err(Refusal::NoSuchUser) };
+                let invitation = self.invitations.remove(id).filter(|it| it.secrets.contains(secret));
+                let Invitation { email, rank, .. } = invitation.ok_or(Refusal::NoSuchSignIn)?;
+                if AddressKey::of_mail(&email) != AddressKey::of_mail(confirmed) {
+                    return Err(Denial::OtherAddress.into());
+                }
+                check_room("members", self.members.len(), 500)?;
+                let said = said("join", &[&email, rank.as_str()]);
+                self.members
+                    .insert(*user, Member { name: name.clone(), email, rank, since: now, signed_out_at: Timestamp(0) });
+                said
+            }
+            &TeamChange::SetRank(user, rank) => {
+                let member = self.members.get_mut(&user).ok_or(Refusal::NoSuchUser)?;
+                let before = std::mem::replace(&mut member.rank, rank);
+                self.end_invitations_by(user, rank != Rank::Admin);
+                said("role", &[&self.members[&user].name, rank.as_str()]).filter(|_| before != rank)
+            }
+            TeamChange::Remove(user) => {
+                let member = self.members.remove(user).ok_or(Refusal::NoSuchUser)?;
+                self.end_invitations_by(*user, true);
+                said(
+                    if matches!(by, Actor::Person(own, _) if own == user) { "leave" } else { "remove" },
+                    &[&member.name],
+                )
+            }
+            TeamChange::SignOut(user) => {
+                let member = self.members.get_mut(user).ok_or(Refusal::NoSuchUser)?;
+                member.signed_out_at = now;
+                said("sign-out", &[&member.name])
+            }
+            TeamChange::AddKey(id, _) if self.keys.contains_key(id) => None,
+            TeamChange::AddKey(id, key) => {
+                check_text("name", &key.name, 1, 200)?;
+                key.redirect_uris.iter().try_for_each(|uri| check_text("redirectUris", uri, 1, 500))?;
+                if key.showtimes.len() > 100 || key.redirect_uris.len() > 10 {
+                    return Err(Refusal::out_of_bounds(
+                        "showtimeIds",
+                        "a key names 100 showtimes and 10 addresses at most",
+                    ));
+                }
+                if key.ends_at <= now || key.ends_at > now + API_KEY_LIFE_MAX {
+                    return Err(Refusal::out_of_bounds("expiresAt", "a key has to end within a year"));
+                }
+                self.keys.retain(|_, key| now < key.ends_at);
+                check_room("API keys", self.keys.len(), 50)?;
+                self.keys.insert(*id, key.clone());
+                said("add-key", &[&key.name])
+            }
+            TeamChange::RemoveKey(id) => said("remove-key", &[&self.keys.remove(id).ok_or(Refusal::NoSuchUser)?.name]),
+            TeamChange::UseKey(id) => {
+                self.keys.get_mut(id).ok_or(Refusal::NoSuchUser)?.used_at = Some(now);
+                None
+            }
+            TeamChange::SetRetention(Some(0 | 121..)) => {
+                return Err(Refusal::out_of_bounds("months", "not between 1 and 120"));
+            }
+            &TeamChange::SetRetention(months) => {
+                let is_new = std::mem::replace(&mut self.retention_months, months) != months;
+                said("retention", &[&months.unwrap_or(0).to_string()]).filter(|_| is_new)
+            }
+            &TeamChange::SetClosed(is_closed) if is_closed != self.is_closed => {
+                *self = Self { is_closed, retention_months: self.retention_months, ..Self::default() };
+                said(if is_closed { "close" } else { "reopen" }, &[])
+            }
+            TeamChange::SetClosed(_) | TeamChange::Begin(..) | TeamChange::Conclude(..) => None,
+        })
+    }
+
+    /// Who may no longer invite must not come back by an invitation of their own.
+    fn end_invitations_by(&mut self, user: UserId, ends: bool) {
+        self.invitations.retain(|_, it| !(ends && matches!(it.by, Actor::Person(by, _) if by == user)));
+    }
+}

@@ -1,0 +1,180 @@
+//! Members, invitations, the log, erasures and keys.
+
+use super::*;
+use crate::identity::audit_log::Deeds;
+use TeamChange::*;
+
+const HOUSE: OrganisationId = OrganisationId(1);
+const OPERATOR: u128 = 0;
+
+fn mail(number: u128) -> String {
+    format!("u{number}@example.org")
+}
+
+fn invite(number: u128, rank: Rank) -> TeamChange {
+    Invite(number as u64, mail(number), rank, LanguageCode::USUAL)
+}
+
+impl Bench<Directory> {
+    /// A house whose admin is user 1.
+    pub(super) fn house() -> Self {
+        let mut bench = Self::of(GroupId::DIRECTORY);
+        bench
+            .ask(DirectoryCommand::CreateOrganisation(CreateOrganisation { by: UserId(1), name: "Opera".into() }))
+            .unwrap();
+        bench.employ(1, Rank::Admin);
+        bench
+    }
+
+    pub(super) fn staff(&mut self, command: StaffCommand) -> Result<Outcome, Refusal> {
+        self.ask(DirectoryCommand::Staff(Box::new(command)))
+    }
+
+    pub(super) fn team(&mut self, by: u128, change: TeamChange) -> Result<Outcome, Refusal> {
+        let by = if by == OPERATOR { Actor::Operator } else { Actor::Person(UserId(by), format!("u{by}")) };
+        self.staff(StaffCommand::Team(HOUSE, by, change))
+    }
+
+    pub(super) fn offer(&mut self, by: u128, number: u128, rank: Rank) {
+        self.team(by, invite(number, rank)).and(self.team(OPERATOR, Seal(number as u64, 7))).unwrap();
+    }
+
+    fn accept(&mut self, number: u128) -> Result<Outcome, Refusal> {
+        self.team(number, Accept(number as u64, 7, mail(number)))
+    }
+
+    fn employ(&mut self, number: u128, rank: Rank) {
+        self.offer(OPERATOR, number, rank);
+        self.accept(number).unwrap();
+    }
+
+    fn look(&self, query: StaffQuery) -> StaffAnswer {
+        let DirectoryAnswer::Staff(answer) = self.machine.query(&DirectoryQuery::Staff(query)) else { panic!() };
+        answer
+    }
+
+    fn log(&self, subject: Option<&str>) -> Vec<String> {
+        let query = StaffQuery::Deeds { house: HOUSE, before: u64::MAX, subject: subject.map(Into::into), limit: 9 };
+        let StaffAnswer::Deeds(deeds) = self.look(query) else { panic!() };
+        deeds.into_iter().map(|(_, deed)| [vec![deed.action], deed.subjects].concat().join(" ")).collect()
+    }
+
+    /// The names of former keys and operators' keys, each with the minute until which it is trusted.
+    fn trusted(&self) -> String {
+        let StaffAnswer::Keys(set) = self.look(StaffQuery::Keys) else { panic!() };
+        let former = set.former.iter().map(|it| (&it.key.kid, Some(it.trusted_until)));
+        let all = former.chain(set.operators.iter().map(|it| (&it.kid, it.trusted_until)));
+        Vec::from_iter(all.map(|(kid, until)| until.map_or(kid.clone(), |at| format!("{kid}:{}", at.0 / MINUTE))))
+            .join(" ")
+    }
+}
+
+#[test]
+fn the_last_admin_stays_until_the_house_is_closed() {
+    let mut bench = Bench::house();
+    assert_eq!(bench.team(1, Remove(UserId(1))), denied(Denial::LastAdmin));
+    assert_eq!(bench.team(OPERATOR, SetRank(UserId(1), Rank::Door)), denied(Denial::LastAdmin));
+    bench.employ(2, Rank::Door);
+    bench.team(1, SetRank(UserId(2), Rank::Admin)).and(bench.team(1, Remove(UserId(1)))).unwrap();
+    let works = |bench: &Bench<_>, user| bench.look(StaffQuery::Memberships(UserId(user)));
+    assert_eq!(works(&bench, 1), StaffAnswer::Memberships(vec![]));
+    assert_eq!(works(&bench, 2), StaffAnswer::Memberships(vec![(HOUSE, "Opera".into(), Rank::Admin)]));
+    bench.team(OPERATOR, SetClosed(true)).unwrap();
+    assert_eq!(works(&bench, 2), StaffAnswer::Memberships(vec![]));
+    assert_eq!(bench.team(OPERATOR, invite(3, Rank::Admin)), denied(Denial::Closed));
+    assert_eq!(bench.log(None), ["close", "leave", "role", "join", "invite", "join", "invite"]);
+}
+
+#[test]
+fn an_invitation_is_for_one_address_once_and_seven_days() {
+    let mut bench = Bench::house();
+    (2..=3).for_each(|number| bench.offer(1, number, Rank::Door));
+    assert_eq!(bench.team(9, Accept(2, 7, mail(9))), denied(Denial::OtherAddress));
+    assert_eq!(bench.team(2, Accept(2, 8, mail(2))), Err(Refusal::NoSuchSignIn));
+    bench.wait(7 * DAY - 1);
+    assert_eq!([bench.accept(2), bench.accept(2)], [Ok(Outcome::Done), Err(Refusal::NoSuchSignIn)]);
+    assert_eq!(bench.team(1, invite(2, Rank::Admin)), Err(Refusal::AlreadyExists));
+    bench.wait(1);
+    assert_eq!(bench.accept(3), Err(Refusal::NoSuchSignIn));
+}
+
+#[test]
+fn who_was_removed_makes_no_way_back() {
+    let mut bench = Bench::house();
+    bench.employ(2, Rank::Admin);
+    bench.employ(3, Rank::Door);
+    bench.offer(2, 4, Rank::Admin);
+    bench.team(1, Remove(UserId(2))).unwrap();
+    assert_eq!(bench.accept(4), Err(Refusal::NoSuchSignIn));
+    for change in
+        [invite(5, Rank::Admin), SetRank(UserId(3), Rank::Admin), Remove(UserId(3)), AddKey(1, api_key(Timestamp(DAY)))]
+    {
+        assert_eq!(bench.team(2, change), Err(Refusal::NoSuchUser));
+    }
+    assert_eq!(bench.team(3, SetRank(UserId(3), Rank::Admin)), Err(Refusal::NoSuchUser));
+    assert_eq!(bench.team(3, Remove(UserId(3))), Ok(Outcome::Done));
+}
+
+#[test]
+fn an_entry_that_is_done_never_changes() {
+    let mut bench = Bench::house();
+    let begin = || Begin("refund".into(), vec!["o1".into()]);
+    assert_eq!([bench.team(1, begin()), bench.team(1, begin())], [stored(3), stored(4)]);
+    let more = |subject: &str| Some(vec![subject.into()]);
+    for (number, end) in [(3, more("A1")), (4, None), (3, None), (3, more("A2")), (4, more("A3")), (2, None)] {
+        bench.team(1, Conclude(number, end)).unwrap();
+    }
+    assert_eq!(bench.log(None), ["refund o1 A1", "join", "invite"]);
+    assert_eq!((bench.log(Some("A1")).len(), bench.log(Some("o1")).len(), bench.log(Some("A2")).len()), (1, 1, 0));
+    assert_eq!(bench.team(1, begin()), stored(5), "no number is given twice");
+}
+
+#[test]
+fn the_oldest_entries_of_a_house_make_room() {
+    let (mut deeds, other) = (Deeds::default(), OrganisationId(2));
+    let subjects: Vec<String> = (0..499).map(|number| number.to_string()).collect();
+    let deed =
+        Deed { at: Timestamp(1), by: Actor::Operator, action: "block".into(), subjects, detail: vec![], is_done: true };
+    for house in [other].into_iter().chain([HOUSE; 402]) {
+        deeds.add(house, deed.clone()).unwrap();
+    }
+    let numbers = |house, subject| Vec::from_iter(deeds.page(house, 5, subject, 9).into_iter().map(|it| it.0));
+    assert_eq!(
+        [numbers(HOUSE, None), numbers(HOUSE, Some("7")), numbers(other, None)],
+        [vec![4, 3], vec![4, 3], vec![1]]
+    );
+}
+
+#[test]
+fn an_erasure_is_remembered_for_400_days() {
+    let mut bench = Bench::house();
+    let [first, second] = [1, 2].map(|user| (Timestamp(user), Erasure::Account(UserId(user.into()))));
+    let note = |(at, erasure), is_done| StaffCommand::NoteErasure(erasure, at, is_done);
+    bench.staff(note(first, false)).and(bench.staff(note(second, false))).and(bench.staff(note(first, true))).unwrap();
+    assert_eq!(bench.look(StaffQuery::Erasures(None, true)), StaffAnswer::Erasures(vec![second]));
+    assert_eq!(bench.look(StaffQuery::Erasures(None, false)), StaffAnswer::Erasures(vec![first, second]));
+    bench.wait(400 * DAY - MINUTE + 2);
+    bench.staff(note(second, true)).unwrap();
+    assert_eq!(bench.look(StaffQuery::Erasures(None, false)), StaffAnswer::Erasures(vec![second]));
+}
+
+#[test]
+fn keys_turn_with_an_overlap_that_only_gets_shorter() {
+    let mut bench = Bench::house();
+    let mut turn_to = |ask| bench.staff(StaffCommand::TurnKeys(ask)).map(|_| bench.trusted());
+    let minutes = |count| Some(Millis(count * MINUTE));
+    assert_eq!(turn_to(turn(0, minutes(9))).unwrap(), "o0");
+    assert_eq!(turn_to(turn(1, minutes(9))).unwrap(), "r0:10 e0:10 o0:10 o1");
+    assert_eq!(turn_to(turn(1, minutes(9))), Err(Refusal::VersionMismatch { expected: 1, actual: 2 }));
+    assert_eq!(turn_to(TurnKeys { expected_version: 2, ..turn(0, None) }), Err(Refusal::InUse));
+    let mut empty = turn(2, None);
+    empty.keys[0].der.clear();
+    assert!(matches!(turn_to(empty), Err(Refusal::OutOfBounds { .. })));
+    assert_eq!(turn_to(turn(2, minutes(99))).unwrap(), "r0:10 e0:10 r1:100 e1:100 o0:10 o1:100 o2");
+    // A gateway was lost: places in line and codes go on working.
+    assert_eq!(turn_to(turn(3, minutes(0))).unwrap(), "r0:1 e0:1 r1:1 e1:1 r2:1 e2:1 o3");
+    assert_eq!(turn_to(turn(4, None)).unwrap(), "o4");
+    let (private, public) = turn(9, None).operator;
+    bench.staff(StaffCommand::PutOperatorKey(private, public)).unwrap();
+    assert_eq!(bench.look(StaffQuery::OperatorKey), StaffAnswer::OperatorKey(Some(turn(4, None).operator.0)));
+}

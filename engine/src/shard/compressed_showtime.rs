@@ -1,0 +1,165 @@
+//! A showtime in which nothing has happened for long, as compressed rows.
+
+use super::Shard;
+use super::address_limit::Addresses;
+use super::layouts::{LaidOut, MapDigest};
+use super::seating::layout::Layout;
+use super::showtime::{self, Buyer, Loading, Showtime};
+use crate::bounds::Bounds;
+use crate::compression::{pack, unpack};
+use crate::row::{Row, RowWriter};
+use crate::{OrderId, QueueState, Rules, SeatMap, ShowtimeId, Timestamp, UserId, codec};
+use serde::{Deserialize, Serialize};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, OnceLock};
+
+/// The bytes that are compressed in one step, which takes about half a millisecond.
+const PIECE_LEN: usize = 32 << 10;
+/// A showtime with more tickets and orders than this stays as it is: its group would wait too long when it is unpacked.
+const RECORDS_MAX: u64 = 200_000;
+
+/// A showtime at rest. Its orders are in the tables of the shard, and are packed there.
+#[derive(Debug)]
+pub(super) struct Resting {
+    /// Its rows and what is derived. The first pieces are compressed, and in the end all.
+    pieces: Vec<Box<[u8]>>,
+    compressed: usize,
+    /// A few bits of everybody who has a ticket or an order, in order: looking for a buyer unpacks few showtimes.
+    people: Box<[u32]>,
+    seat_map: Arc<SeatMap>,
+    map_digest: MapDigest,
+    /// The rules when it was compressed. Raising the level past 3 does not update them.
+    rules: Rules,
+    /// The showtime, once somebody has read it.
+    copy: OnceLock<Box<Showtime>>,
+    /// Whether the copy was read since the last tidying.
+    is_read: AtomicBool,
+}
+
+/// What a showtime knows from the tables of its shard.
+#[derive(Serialize, Deserialize)]
+struct Derived {
+    buyers: Vec<(UserId, u32, Vec<OrderId>)>,
+    addresses: Addresses,
+}
+
+fn mark(user: UserId) -> u32 {
+    (0..4).fold(0, |mark, part| mark ^ (user.0 >> (32 * part)) as u32)
+}
+
+fn put(part: &[u8], bytes: &mut Vec<u8>) {
+    bytes.extend_from_slice(&(part.len() as u32).to_le_bytes());
+    bytes.extend_from_slice(part);
+}
+
+fn take<'a>(bytes: &mut &'a [u8]) -> Option<&'a [u8]> {
+    let (len, rest) = bytes.split_first_chunk()?;
+    let (part, rest) = rest.split_at(u32::from_le_bytes(*len) as usize);
+    *bytes = rest;
+    Some(part)
+}
+
+impl Showtime {
+    /// Whether it has not changed since `before`, and nobody waits for it to.
+    pub(super) fn may_rest(&self, before: Timestamp) -> bool {
+        self.updated_at <= before
+            && !matches!(self.line.head.state, QueueState::Scheduled | QueueState::Prequeue)
+            && self.live_holds == 0
+            && self.waitlist.len() == 0
+            && self.lots_due.is_none()
+            && self.line.head.joined + self.orders.len() as u64 <= RECORDS_MAX
+    }
+}
+
+impl Resting {
+    /// Takes the rows of a showtime that [may rest](Showtime::may_rest), and has no changes to write.
+    pub(super) fn of(showtime: &Showtime, rules: Rules) -> Self {
+        let mut buyers: Vec<_> =
+            showtime.buyers.iter().map(|(user, it)| (*user, it.taken, it.orders.to_vec())).collect();
+        // Numbers that rise are compressed better.
+        buyers.sort_unstable_by_key(|(.., orders)| orders.first().copied());
+        let mut people: Vec<u32> = showtime.line.owners().chain(showtime.buyers.keys().copied()).map(mark).collect();
+        people.sort_unstable();
+        people.dedup();
+        let (mut bytes, mut rows) = (Vec::new(), RowWriter::default());
+        put(&codec::encode(&Derived { buyers, addresses: showtime.addresses.clone() }), &mut bytes);
+        showtime.write_own(&mut rows);
+        rows.into_rows().iter().flat_map(|row| [&row.key, &row.value]).for_each(|part| put(part, &mut bytes));
+        Self {
+            pieces: bytes.chunks(PIECE_LEN).map(Box::from).collect(),
+            compressed: 0,
+            people: people.as_slice().into(),
+            seat_map: Arc::clone(&showtime.seat_map),
+            map_digest: showtime.map_digest,
+            rules,
+            copy: OnceLock::new(),
+            is_read: AtomicBool::new(false),
+        }
+    }
+
+    /// Compresses one more piece. Returns whether there was one.
+    pub(super) fn compress(&mut self) -> bool {
+        let Some(piece) = self.pieces.get_mut(self.compressed) else { return false };
+        *piece = pack(piece);
+        self.compressed += 1;
+        true
+    }
+
+    /// Drops the copy, unless it was read since the last call. Returns whether it did.
+    pub(super) fn drop_unread(&mut self) -> bool {
+        !std::mem::take(self.is_read.get_mut()) && self.copy.take().is_some()
+    }
+
+    /// Whether this buyer may have a ticket or an order here.
+    pub(super) fn may_know(&self, user: UserId) -> bool {
+        self.people.binary_search(&mark(user)).is_ok()
+    }
+
+    pub(super) fn has_copy(&self) -> bool {
+        self.copy.get().is_some()
+    }
+
+    /// The showtime, to be read.
+    #[cold]
+    pub(super) fn get(&self, bounds: &Bounds) -> &Showtime {
+        self.is_read.store(true, Ordering::Relaxed);
+        self.copy.get_or_init(|| self.unpack(bounds))
+    }
+
+    /// The showtime, to be changed.
+    #[cold]
+    pub(super) fn wake(&mut self, bounds: &Bounds) -> Box<Showtime> {
+        self.copy.take().unwrap_or_else(|| self.unpack(bounds))
+    }
+
+    pub(super) fn write_all(&self, id: ShowtimeId, rows: &mut RowWriter) {
+        showtime::write_seat_map(id, &self.seat_map, rows);
+        self.content().1.into_iter().for_each(|row| rows.put(row.key, row.value));
+    }
+
+    fn content(&self) -> (Derived, Vec<Row>) {
+        let (compressed, plain) = self.pieces.split_at(self.compressed);
+        let pieces: Vec<_> = compressed.iter().map(|it| unpack(it)).chain(plain.iter().map(|it| it.to_vec())).collect();
+        let bytes = pieces.concat();
+        let rest = &mut bytes.as_slice();
+        let derived = take(rest).and_then(|bytes| codec::decode(bytes).ok()).expect("it was packed here");
+        let rows = std::iter::from_fn(|| Some(Row { key: take(rest)?.to_vec(), value: take(rest)?.to_vec() }));
+        (derived, rows.collect())
+    }
+
+    fn unpack(&self, bounds: &Bounds) -> Box<Showtime> {
+        let (Derived { buyers, addresses }, rows) = self.content();
+        let layout = Arc::new(Layout::new(&self.seat_map, self.rules.seats_by_place));
+        let laid_out = LaidOut { digest: self.map_digest, map: Arc::clone(&self.seat_map), layout };
+        let mut showtime = Box::new(Loading::whole(&rows, laid_out, bounds).expect("they are the rows of a showtime"));
+        showtime.line.follow(self.rules);
+        showtime.orders = buyers.iter().flat_map(|(.., orders)| orders).map(|order| order.counter()).collect();
+        showtime.orders.sort_unstable();
+        let buyer =
+            |(user, taken, orders): (_, _, Vec<_>)| (user, Buyer { taken, orders: orders.into(), ..Buyer::default() });
+        showtime.buyers.extend(buyers.into_iter().map(buyer));
+        showtime.addresses = addresses;
+        showtime.step_due = Shard::wanted_step(&showtime);
+        showtime
+    }
+}

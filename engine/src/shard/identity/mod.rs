@@ -1,0 +1,121 @@
+//! What a shard knows of people: accounts, who may pass the `gates` of sales, who is `kin` to whom, and `privacy`.
+
+mod gates;
+mod guest_merge;
+mod privacy;
+
+use super::Shard;
+use crate::group_state::Events;
+use crate::identity::account_store::{self, Register};
+use crate::row::{CorruptRow, Row, RowWriter};
+use crate::stored_map::StoredMap;
+use crate::{
+    Errand, Event, Forgotten, GateView, Look, OrganisationId, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery,
+    Refusal, ShardAnswer, ShowtimeId, UserId,
+};
+use std::collections::{BTreeMap, BTreeSet};
+
+const TABLE_GATES: u8 = 0x4c;
+const TABLE_CLAIMS: u8 = 0x4d;
+const TABLE_PASSED: u8 = 0x4e;
+const TABLE_FORMERS: u8 = 0x4f;
+const TABLE_FORGOTTEN: u8 = 0x50;
+pub(super) const TABLES: std::ops::RangeInclusive<u8> = account_store::TABLES[0]..=TABLE_FORGOTTEN;
+
+#[derive(Debug, Default)]
+pub(super) struct People {
+    register: Register,
+    /// By showtime.
+    gates: StoredMap<1, GateView>,
+    /// By showtime and the halves of a code, mailbox or login: who has used it. `None` for a code that is free.
+    claims: StoredMap<3, Option<UserId>>,
+    /// By showtime and the halves of a user: the version of the gate that they have passed.
+    passed: StoredMap<3, u64>,
+    /// By the halves of an account: who it was before.
+    formers: StoredMap<2, Vec<UserId>>,
+    /// The same the other way round. Derived.
+    heirs: BTreeMap<UserId, UserId>,
+    /// By showtime.
+    forgotten: StoredMap<1, Forgotten>,
+    /// For each order that has an address: some bits of that, some of its house, and its counter. Derived.
+    by_address: BTreeSet<(u32, u32, u64)>,
+    /// How many of those each showtime has. Derived.
+    addressed: BTreeMap<ShowtimeId, u64>,
+}
+
+impl People {
+    pub(super) fn write_all(&self, rows: &mut RowWriter) {
+        self.register.write_all(rows);
+        self.gates.write_all(TABLE_GATES, rows);
+        self.claims.write_all(TABLE_CLAIMS, rows);
+        self.passed.write_all(TABLE_PASSED, rows);
+        self.formers.write_all(TABLE_FORMERS, rows);
+        self.forgotten.write_all(TABLE_FORGOTTEN, rows);
+    }
+
+    pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
+        self.register.write_dirty(rows);
+        self.gates.write_dirty(TABLE_GATES, rows);
+        self.claims.write_dirty(TABLE_CLAIMS, rows);
+        self.passed.write_dirty(TABLE_PASSED, rows);
+        self.formers.write_dirty(TABLE_FORMERS, rows);
+        self.forgotten.write_dirty(TABLE_FORGOTTEN, rows);
+    }
+
+    pub(super) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
+        match table {
+            TABLE_GATES => self.gates.load(row),
+            TABLE_CLAIMS => self.claims.load(row),
+            TABLE_PASSED => self.passed.load(row),
+            TABLE_FORMERS => {
+                let key = self.formers.load(row).and(row.key_parts())?;
+                self.heirs.extend(self.formers[&key].iter().map(|former| (*former, UserId(crate::identity::whole(key)))));
+                Ok(())
+            }
+            TABLE_FORGOTTEN => self.forgotten.load(row),
+            _ => self.register.load(table, row),
+        }
+    }
+}
+
+impl Shard {
+    pub(super) fn change_people(&mut self, command: &PeopleCommand, events: &mut Events) -> Result<Outcome, Refusal> {
+        if let Some(result) = self.people.register.execute(command, self.state.now) {
+            let (outcome, mail) = result?;
+            if let Some((user, mail)) = mail {
+                let errand = Box::new(Errand::AccountMail(user, mail));
+                events.push_group(Event::ErrandAsked { organisation: OrganisationId(0), errand });
+            }
+            return Ok(outcome);
+        }
+        match *command {
+            PeopleCommand::SetGate(showtime, ref gate) => self.set_gate(showtime, gate),
+            PeopleCommand::AddCodes(showtime, ref codes) => self.add_codes(showtime, codes),
+            PeopleCommand::Qualify { showtime, user, ref credentials, joins } => {
+                self.qualify(showtime, user, credentials, joins, events)
+            }
+            PeopleCommand::Adopt { former, heir, ref showtimes } => self.adopt(former, heir, showtimes, events),
+            PeopleCommand::Erase(house, address, until) => Ok(self.erase(house, address, until)),
+            PeopleCommand::Forget(showtime, what, from) => self.forget(showtime, what, from),
+            PeopleCommand::Register(_) | PeopleCommand::Change(..) | PeopleCommand::Address(..) => Ok(Outcome::Done),
+        }
+    }
+
+    pub(super) fn look_for_people(&self, query: &PeopleQuery) -> Look<Self> {
+        let (people, now) = (&self.people, self.state.now);
+        Look::Answer(ShardAnswer::People(match *query {
+            PeopleQuery::Account(user) => PeopleAnswer::Account(people.register.account(user, now).map(Box::new)),
+            PeopleQuery::Address(key) => PeopleAnswer::Address(people.register.address(key, now)),
+            PeopleQuery::Gate(id) => PeopleAnswer::Gate(people.gates.get(&[id.0]).cloned().unwrap_or_default()),
+            PeopleQuery::Acting(user, thing) => PeopleAnswer::Acting(self.acting(user, thing)),
+            PeopleQuery::Traces(user) => return self.traces(people.selves(user).collect(), None, BTreeSet::new()),
+            PeopleQuery::Orders(address) => {
+                let orders = self.orders_of_address(address).take(200);
+                PeopleAnswer::Orders(
+                    orders.map(|it| (it.clone(), self.link_of(it.order).unwrap_or_default())).collect(),
+                )
+            }
+            PeopleQuery::Unforgotten(ref houses) => PeopleAnswer::Unforgotten(self.unforgotten(houses)),
+        }))
+    }
+}

@@ -1,0 +1,300 @@
+//! Gates, families, erasing and forgetting. Accounts are the machine's own register: `people/tests` has its rules.
+
+use super::show::{At, Show};
+use super::{Model, bounds, check_len};
+use crate::identity::account_store::Register;
+use crate::*;
+use std::collections::BTreeMap;
+
+/// The most orders or rows that one command changes.
+const STEP: usize = 256;
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct ModelPeople {
+    register: Register,
+    gates: BTreeMap<ShowtimeId, GateView>,
+    /// Who has used a code, mailbox or login. `None` for a code that is free.
+    claims: BTreeMap<(ShowtimeId, u128), Option<UserId>>,
+    /// The version of the gate that each user has passed.
+    passed: BTreeMap<(ShowtimeId, u128), u64>,
+    /// Former selves with their accounts, in the order in which they came to them.
+    heirs: Vec<(UserId, UserId)>,
+    /// All that was ever forgotten to the end.
+    forgotten: Vec<(ShowtimeId, Forgotten)>,
+}
+
+fn is_open(order: &OrderView) -> bool {
+    order.state == OrderState::PendingPayment || super::money::owes(order)
+}
+
+fn full(what: &str) -> Refusal {
+    Refusal::AtCapacity { what: what.into() }
+}
+
+impl Show {
+    /// The number and standing of somebody's last ticket.
+    fn last_ticket(&self, user: UserId) -> Option<(u64, &At)> {
+        let index = self.tickets.iter().rposition(|ticket| ticket.user == user)?;
+        Some((index as u64 + 1, &self.tickets[index].at))
+    }
+
+    pub(super) fn has_place(&self, user: UserId) -> bool {
+        matches!(self.last_ticket(user), Some((_, At::InLine | At::Back | At::Called(_) | At::Shopping(_))))
+    }
+}
+
+impl Model {
+    /// Executes a command, if it is of this topic.
+    pub(super) fn execute_people(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
+        let ShardCommand::People(ask) = command else { return Ok(None) };
+        let result = match **ask {
+            PeopleCommand::Register(_) | PeopleCommand::Change(..) | PeopleCommand::Address(..) => {
+                let (outcome, mail) = self.people.register.execute(ask, self.now).unwrap()?;
+                if let Some((user, mail)) = mail {
+                    let errand = Box::new(Errand::AccountMail(user, mail));
+                    self.tell(None, Event::ErrandAsked { organisation: OrganisationId(0), errand });
+                }
+                Ok(outcome)
+            }
+            PeopleCommand::SetGate(id, ref gate) => self.set_gate(id, gate),
+            PeopleCommand::AddCodes(id, ref codes) => self.add_codes(id, codes),
+            PeopleCommand::Qualify { showtime, user, ref credentials, joins } => {
+                self.qualify(showtime, user, credentials, joins)
+            }
+            PeopleCommand::Adopt { former, heir, ref showtimes } => self.adopt(former, heir, showtimes),
+            PeopleCommand::Erase(house, address, until) => Ok(self.erase(house, address, until)),
+            PeopleCommand::Forget(id, what, from) => self.forget_show(id, what, from),
+        };
+        result.map(Some)
+    }
+
+    fn gate(&self, id: ShowtimeId) -> GateView {
+        self.people.gates.get(&id).cloned().unwrap_or_default()
+    }
+
+    fn set_gate(&mut self, id: ShowtimeId, gate: &Gate) -> Result<Outcome, Refusal> {
+        if let Admits::Provider(name) = &gate.admits {
+            check_len("provider", name, 1, 40)?;
+        }
+        self.show(id)?;
+        let before = self.gate(id);
+        if before.gate != *gate {
+            self.people.gates.insert(id, GateView { gate: gate.clone(), version: before.version + 1, ..before });
+        }
+        Ok(Outcome::Done)
+    }
+
+    fn add_codes(&mut self, id: ShowtimeId, codes: &[u128]) -> Result<Outcome, Refusal> {
+        if codes.len() > 10_000 {
+            return Err(bounds("codes", "there are more than 10000"));
+        }
+        self.show(id)?;
+        if self.gate(id).codes as usize + codes.len() > 200_000 {
+            return Err(full("invitation codes"));
+        }
+        let before = self.people.claims.len();
+        codes.iter().for_each(|code| _ = self.people.claims.entry((id, *code)).or_default());
+        self.people.gates.entry(id).or_default().codes += (self.people.claims.len() - before) as u64;
+        Ok(Outcome::Done)
+    }
+
+    pub(super) fn has_passed(&self, id: ShowtimeId, user: UserId) -> bool {
+        let GateView { gate, version, .. } = self.gate(id);
+        gate == Gate::default()
+            || self.family(user).iter().any(|it| self.people.passed.get(&(id, it.0)) == Some(&version))
+    }
+
+    fn qualify(&mut self, id: ShowtimeId, user: UserId, shown: &Credentials, joins: bool) -> Result<Outcome, Refusal> {
+        let (show, GateView { gate, version, .. }) = (self.show(id)?, self.gate(id));
+        let is_asked = !(self.has_passed(id, user) || joins && show.has_place(user));
+        let (claim, is_enough) = match &gate.admits {
+            Admits::Anybody => (None, true),
+            Admits::Shop => (None, shown.shop == Some(show.created.organisation)),
+            Admits::Confirmed => (shown.address.map(|address| address.0), false),
+            Admits::Invited => (shown.code, false),
+            Admits::Provider(name) => (shown.logins.iter().find(|it| it.provider == *name).map(|it| it.key.0), false),
+        };
+        let before = claim.and_then(|claim| self.people.claims.get(&(id, claim)).copied());
+        if is_asked {
+            if claim.is_none() && !is_enough || gate.needs_work && !shown.has_worked {
+                return Err(Denial::NotEligible.into());
+            }
+            if gate.admits == Admits::Invited && before.is_none() {
+                return Err(Denial::NoSuchCode.into());
+            }
+            if before.flatten().is_some_and(|other| !self.family(user).contains(&other)) {
+                return Err(Denial::Used.into());
+            }
+        }
+        let outcome = if joins { self.join(&JoinQueue { showtime: id, user }, true)? } else { Outcome::Done };
+        if is_asked {
+            self.people.claims.extend(claim.map(|claim| ((id, claim), Some(user))));
+            self.people.passed.insert((id, user.0), version);
+            self.people.gates.get_mut(&id).unwrap().codes_used += u64::from(before == Some(None));
+        }
+        Ok(outcome)
+    }
+
+    fn head(&self, user: UserId) -> UserId {
+        self.people.heirs.iter().find(|(former, _)| *former == user).map_or(user, |(_, heir)| *heir)
+    }
+
+    /// Somebody, and who they were before.
+    pub(super) fn selves(&self, user: UserId) -> Vec<UserId> {
+        let formers = self.people.heirs.iter().filter(|(_, heir)| *heir == user).map(|(former, _)| *former);
+        [user].into_iter().chain(formers).collect()
+    }
+
+    pub(super) fn family(&self, user: UserId) -> Vec<UserId> {
+        self.selves(self.head(user))
+    }
+
+    pub(super) fn taken_by_family(&self, id: ShowtimeId, user: UserId) -> u32 {
+        self.family(user).into_iter().map(|user| self.taken(id, user)).sum()
+    }
+
+    /// The ids of an account, first that under which it has most reason to act in a showtime.
+    fn by_urgency(&self, id: ShowtimeId, heir: UserId) -> Vec<UserId> {
+        let (show, mut selves) = (&self.shows[&id], self.selves(heir));
+        selves.sort_by_key(|&user| {
+            let (ticket, buyer) = (show.last_ticket(user), self.buyer_view(id, user));
+            let at = ticket.map(|(_, at)| at);
+            let reasons = [
+                matches!(at, Some(At::Shopping(_))),
+                matches!(at, Some(At::Called(_))),
+                !buyer.holds.is_empty(),
+                matches!(at, Some(At::InLine | At::Back)),
+                at == Some(&At::Missed),
+                !buyer.orders.is_empty(),
+                true,
+            ];
+            let place = ticket.map(|(number, _)| show.place_of(number).map_or((1, number), |place| (0, place)));
+            (reasons.iter().position(|reason| *reason), place)
+        });
+        selves
+    }
+
+    fn adopt(&mut self, former: UserId, heir: UserId, showtimes: &[ShowtimeId]) -> Result<Outcome, Refusal> {
+        if former == heir || self.head(heir) != heir || showtimes.len() > 200 {
+            return Err(bounds("heir", "it is a former self, or the showtimes are too many"));
+        }
+        if self.head(former) == former {
+            let coming = self.selves(former);
+            if self.selves(heir).len() - 1 + coming.len() > 64 {
+                return Err(full("former selves of the account"));
+            }
+            self.people.heirs.retain(|(_, other)| *other != former);
+            self.people.heirs.extend(coming.into_iter().map(|user| (user, heir)));
+        }
+        for &id in showtimes {
+            let Some(show) = self.shows.get(&id).filter(|_| self.head(former) == heir).cloned() else { continue };
+            for user in self.by_urgency(id, heir).into_iter().filter(|user| show.has_place(*user)).skip(1) {
+                if let Some((number, At::InLine | At::Back)) = show.last_ticket(user) {
+                    self.leave(&LeaveQueue { showtime: id, user, ticket: TicketNumber(number) }).unwrap();
+                }
+            }
+        }
+        Ok(Outcome::Done)
+    }
+
+    fn blank(&mut self, index: usize) {
+        let OrderView { order, showtime, user, .. } = self.orders[index];
+        self.orders[index].email = ERASED_ADDRESS.into();
+        self.names.remove(&order);
+        self.show_mut(showtime).post.contacts.remove(&user);
+    }
+
+    fn erase(&mut self, house: OrganisationId, address: ExactAddress, until: Timestamp) -> Outcome {
+        let is_meant = |model: &Self, index: usize| {
+            let order = &model.orders[index];
+            let is_of_house = model.shows[&order.showtime].created.organisation == house;
+            is_of_house && has_address(order, address) && order.placed_at <= until
+        };
+        let all = 0..self.orders.len();
+        let found =
+            Vec::from_iter(all.clone().filter(|&it| is_meant(self, it) && !is_open(&self.orders[it])).take(STEP));
+        found.iter().for_each(|index| self.blank(*index));
+        Outcome::Mended { count: found.len() as u64, has_more: all.into_iter().any(|index| is_meant(self, index)) }
+    }
+
+    fn forget_show(&mut self, id: ShowtimeId, what: Forgotten, from: u64) -> Result<Outcome, Refusal> {
+        self.show(id)?;
+        let ModelPeople { claims, passed, .. } = &mut self.people;
+        let keys = Vec::from_iter(claims.keys().chain(passed.keys()).copied().filter(|key| key.0 == id).take(STEP));
+        claims.retain(|key, _| !keys.contains(key));
+        passed.retain(|key, _| !keys.contains(key));
+        if keys.len() == STEP {
+            return Ok(Outcome::Mended { count: from, has_more: true });
+        }
+        let is_of_show = |index: &usize| self.orders[*index].showtime == id && what > Forgotten::Entries;
+        let all: Vec<usize> = (0..self.orders.len()).filter(is_of_show).collect();
+        for &index in all.iter().skip(from as usize).take(STEP) {
+            let order = &self.orders[index];
+            let is_unpaid =
+                matches!(order.state, OrderState::Canceled | OrderState::Expired) && order.captured.amount == 0;
+            let is_personal = order.email != ERASED_ADDRESS || self.names.contains_key(&order.order);
+            if is_personal && !is_open(order) && (is_unpaid || what == Forgotten::All) {
+                self.blank(index);
+            }
+        }
+        let count = from.saturating_add(STEP as u64).min(all.len() as u64);
+        let has_more = count < all.len() as u64;
+        let is_held = what > Forgotten::Entries && self.holds.values().any(|hold| hold.showtime == id);
+        let is_left = what == Forgotten::All && all.iter().any(|index| self.orders[*index].email != ERASED_ADDRESS);
+        if !has_more && !is_held && !is_left {
+            self.people.forgotten.push((id, what));
+        }
+        Ok(Outcome::Mended { count, has_more })
+    }
+
+    /// There are never so many traces or orders that some are left out.
+    pub(crate) fn answer_people(&self, query: &PeopleQuery) -> PeopleAnswer {
+        let ModelPeople { register, gates, passed, forgotten, .. } = &self.people;
+        match *query {
+            PeopleQuery::Account(user) => PeopleAnswer::Account(register.account(user, self.now).map(Box::new)),
+            PeopleQuery::Address(key) => PeopleAnswer::Address(register.address(key, self.now)),
+            PeopleQuery::Gate(id) => PeopleAnswer::Gate(self.gate(id)),
+            PeopleQuery::Acting(user, thing) => {
+                let owner = match thing {
+                    Thing::Showtime(id) => self.shows.get(&id).map(|_| self.by_urgency(id, user)[0]),
+                    Thing::Ticket(TicketId { showtime, number }) => {
+                        let index = (number.0 as usize).wrapping_sub(1);
+                        self.shows.get(&showtime).and_then(|show| show.tickets.get(index)).map(|ticket| ticket.user)
+                    }
+                    Thing::Hold(id) => self.holder(id).map(|holder| holder.user),
+                    Thing::Order(id) => self.orders.iter().find(|order| order.order == id).map(|order| order.user),
+                };
+                PeopleAnswer::Acting(owner.filter(|owner| self.selves(user).contains(owner)).unwrap_or(user))
+            }
+            PeopleQuery::Traces(user) => {
+                let knows = |id: ShowtimeId, user: UserId| {
+                    let buyer = self.buyer_view(id, user);
+                    self.shows[&id].last_ticket(user).is_some()
+                        || buyer.holds.len() + buyer.orders.len() > 0
+                        || passed.contains_key(&(id, user.0))
+                        || self.entries.iter().any(|entry| (entry.showtime, entry.user) == (id, user))
+                };
+                let is_known = |id: &ShowtimeId| self.selves(user).into_iter().any(|user| knows(*id, user));
+                PeopleAnswer::Traces(self.shows.keys().copied().filter(is_known).collect())
+            }
+            PeopleQuery::Orders(address) => {
+                let orders = self.orders.iter().rev().filter(|order| has_address(order, address));
+                PeopleAnswer::Orders(orders.map(|order| (order.clone(), self.link_of(order.order))).collect())
+            }
+            PeopleQuery::Unforgotten(ref houses) => {
+                let unforgotten = |(&id, show): (&ShowtimeId, &Show)| {
+                    let house = Some(show.created.organisation).filter(|house| houses.contains(house));
+                    let done = forgotten.iter().filter(|(of, _)| *of == id).map(|(_, what)| *what).max();
+                    let is_due =
+                        house.is_some() && done < Some(Forgotten::All) || gates.contains_key(&id) && done.is_none();
+                    is_due.then_some((id, house, done))
+                };
+                PeopleAnswer::Unforgotten(self.shows.iter().filter_map(unforgotten).collect())
+            }
+        }
+    }
+}
+
+fn has_address(order: &OrderView, address: ExactAddress) -> bool {
+    order.email != ERASED_ADDRESS && ExactAddress::of(&order.email) == address
+}

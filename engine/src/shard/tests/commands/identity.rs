@@ -1,0 +1,102 @@
+//! The command about people.
+
+use super::*;
+use crate::identity::tests::{account_id, registration};
+
+pub(super) fn entries() -> Vec<Entry> {
+    let qualify =
+        PeopleCommand::Qualify { showtime: SHOWTIME, user: USER, credentials: Credentials::default(), joins: false };
+    vec![Entry {
+        verb: "people",
+        read,
+        samples: vec![(9_900, people(qualify.clone()))],
+        granted: vec![(people(qualify), nothing)],
+        refused: |_| {
+            let elsewhere =
+                row!(People, "NoSuchShowtime", |ask| if let PeopleCommand::Qualify { showtime, .. } = &mut **ask {
+                    *showtime = another();
+                });
+            vec![elsewhere, row!(People, "Denied", "5s org people gate invited", |_ask| {})]
+        },
+        weight: 0,
+        may_matter: |_, _| true,
+        draw,
+    }]
+}
+
+/// A random command about people, mostly for a showtime that exists.
+pub(in crate::shard::tests) fn random(dice: &mut Dice, model: &Model) -> ShardCommand {
+    let showtime = if dice.one_in(40) { another() } else { ShowtimeId::new(GROUP, 1 + dice.below(2)) };
+    let of = Subject::draw(dice, model, "", showtime);
+    draw(dice, model, &of)
+}
+
+fn people(command: PeopleCommand) -> ShardCommand {
+    ShardCommand::People(Box::new(command))
+}
+
+fn read(Line { words, who, user, showtime, .. }: Line<'_>) -> ShardCommand {
+    let gate = |admits| PeopleCommand::SetGate(showtime, Gate { admits, needs_work: words.contains(&"work") });
+    let forget =
+        |what| PeopleCommand::Forget(showtime, what, value_of(words, "from").map_or(0, |it| it.parse().unwrap()));
+    people(match *words {
+        ["register"] => PeopleCommand::Register(registration(1, &format!("{who}@example.org"))),
+        ["gate", "invited", ..] => gate(Admits::Invited),
+        ["gate", "confirmed", ..] => gate(Admits::Confirmed),
+        ["gate", ..] => gate(Admits::Anybody),
+        ["codes", ..] => PeopleCommand::AddCodes(showtime, words[1..].iter().map(|it| it.parse().unwrap()).collect()),
+        ["qualify", ..] => {
+            let credentials = Credentials {
+                code: value_of(words, "code").map(|code| code.parse().unwrap()),
+                address: value_of(words, "mail").map(AddressKey::of_mail),
+                has_worked: words.contains(&"worked"),
+                ..Credentials::default()
+            };
+            PeopleCommand::Qualify { showtime, user, credentials, joins: !words.contains(&"only") }
+        }
+        ["adopt", former] => PeopleCommand::Adopt { former: user_id(former), heir: user, showtimes: vec![showtime] },
+        ["erase", email, ..] => {
+            let house = OrganisationId(value_of(words, "house").map_or(1, |it| it.parse().unwrap()));
+            let until = Timestamp(value_of(words, "until").map_or(u64::MAX, parse_time));
+            PeopleCommand::Erase(house, ExactAddress::of(email), until)
+        }
+        ["forget", "unpaid", ..] => forget(Forgotten::Unpaid),
+        ["forget", "all", ..] => forget(Forgotten::All),
+        _ => panic!("not about people: {words:?}"),
+    })
+}
+
+fn draw(dice: &mut Dice, model: &Model, &Subject { showtime, user, .. }: &Subject) -> ShardCommand {
+    let (other, house) = (UserId(1 + u128::from(dice.below(6))), OrganisationId(if dice.one_in(6) { 2 } else { 1 }));
+    let (email, number) = (dice.pick(&["a@b.example", "A+x@b.example", "b@c.example"]), u128::from(dice.below(4)));
+    let key = AddressKey::of_mail(email);
+    people(match dice.below(32) {
+        0 => PeopleCommand::Register(registration(number, email)),
+        1 => PeopleCommand::Address(key, dice.pick(&[AddressStep::Try, AddressStep::Mail(Purpose::Reset)])),
+        2 => PeopleCommand::Change(account_id(number), dice.pick(&[AccountChange::SignOut(1), AccountChange::Close])),
+        3..5 => {
+            let (provider, open) = (Admits::Provider(dice.pick(&["", "uni", "uni"]).into()), Admits::Anybody);
+            let all = [Admits::Invited, Admits::Invited, Admits::Confirmed, Admits::Shop, provider, open.clone(), open];
+            PeopleCommand::SetGate(showtime, Gate { admits: dice.pick(&all), needs_work: dice.one_in(8) })
+        }
+        5..7 => PeopleCommand::AddCodes(showtime, (0..dice.pick(&[1, 3, 3, 300])).collect()),
+        7..20 => {
+            let credentials = Credentials {
+                address: (!dice.one_in(6)).then_some(key),
+                logins: vec![Login { key: AddressKey(100 + number), provider: dice.pick(&["uni", "uni", "x"]).into() }],
+                shop: Some(house),
+                code: (!dice.one_in(6)).then_some(number),
+                has_worked: !dice.one_in(4),
+            };
+            PeopleCommand::Qualify { showtime, user: dice.pick(&[user, other]), credentials, joins: dice.one_in(2) }
+        }
+        20..26 => {
+            PeopleCommand::Adopt { former: user, heir: other, showtimes: vec![showtime; dice.pick(&[0, 1, 1, 2])] }
+        }
+        26..29 => PeopleCommand::Erase(house, ExactAddress::of(email), Timestamp(model.now.0 / (1 + dice.below(2)))),
+        _ => {
+            let what = dice.pick(&[Forgotten::Entries, Forgotten::Unpaid, Forgotten::All]);
+            PeopleCommand::Forget(showtime, what, dice.pick(&[0, 0, 0, 1, u64::MAX]))
+        }
+    })
+}

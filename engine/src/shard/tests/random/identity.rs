@@ -1,0 +1,67 @@
+//! Runs with commands about people, and the answers to what is asked about them.
+
+use super::{GROUP, Maker, Pair, Tally, run};
+use crate::identity::tests::account_id;
+use crate::precedence::name_of;
+use crate::*;
+
+impl Pair {
+    pub(super) fn compare_people(
+        &mut self,
+        command: &ShardCommand,
+        reply: &Reply,
+        tally: &mut Tally,
+    ) -> Result<(), String> {
+        let name = if let ShardCommand::People(ask) = command { name_of(ask) } else { name_of(command) };
+        self.has_people |= matches!(command, ShardCommand::People(_));
+        if !self.has_people {
+            return Ok(());
+        }
+        tally.people.insert(match &reply.result {
+            Err(Refusal::Denied(denial)) => format!("{name} {}", name_of(denial)),
+            Ok(Outcome::Mended { count: 1.., .. }) => format!("{name} some"),
+            Ok(Outcome::Mended { has_more: true, .. }) => format!("{name} later"),
+            Ok(_) => name,
+            Err(_) => String::new(),
+        });
+        let mut queries = vec![PeopleQuery::Unforgotten(Vec::new()), PeopleQuery::Unforgotten(vec![OrganisationId(1)])];
+        for email in ["a@b.example", "a+x@b.example", "b@c.example", ERASED_ADDRESS] {
+            queries.extend([
+                PeopleQuery::Orders(ExactAddress::of(email)),
+                PeopleQuery::Address(AddressKey::of_mail(email)),
+            ]);
+        }
+        let showtimes = [1, 2, 9].map(|number| ShowtimeId::new(GROUP, number));
+        queries.extend(showtimes.map(PeopleQuery::Gate));
+        for number in 1..=6 {
+            let user = UserId(number.into());
+            queries.extend([PeopleQuery::Traces(user), PeopleQuery::Account(account_id(user.0 - 1))]);
+            let ticket = Thing::Ticket(TicketId { showtime: showtimes[0], number: TicketNumber(number) });
+            let things = [ticket, Thing::Hold(HoldId::new(GROUP, number)), Thing::Order(OrderId::new(GROUP, number))];
+            queries.extend(
+                showtimes.map(Thing::Showtime).into_iter().chain(things).map(|it| PeopleQuery::Acting(user, it)),
+            );
+        }
+        queries.into_iter().try_for_each(|query| {
+            let wanted = ShardAnswer::People(self.model.answer_people(&query));
+            self.ask(ShardQuery::People(query), wanted)
+        })
+    }
+}
+
+#[test]
+fn machine_and_model_agree_on_people() {
+    let mut tally = Tally::default();
+    // The seeds that are left out begin with long lists of other commands.
+    for seed in
+        (0..).filter(|seed| (2..198).contains(&(seed % 200))).take(super::commands_wanted(20_000) as usize / 400)
+    {
+        let mut maker = Maker { favours_people: true, favours_relays: None, ..Maker::new(seed) };
+        maker.planned.push(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
+        run(maker, seed, 250, &mut tally);
+    }
+    let wanted = "Register,Change,Address,Adopt,Qualify,Qualify NotEligible,Qualify NoSuchCode,Qualify Used,Qualify HasPlace,\
+        JoinQueue NotEligible,JoinQueue HasPlace,HoldSeats NotEligible,JoinWaitlist NotEligible,Erase some,Erase later,Forget some";
+    let missing: Vec<_> = wanted.split(',').filter(|it| !tally.people.contains(*it)).collect();
+    assert!(missing.is_empty() || super::commands_wanted(20_000) < 20_000, "these never came: {missing:?}");
+}

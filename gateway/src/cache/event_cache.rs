@@ -1,0 +1,198 @@
+//! Single events with their showtimes, and the cache of those that pages show.
+
+use crate::common::error::{Fault, no_such_event};
+use crate::common::single_flight::Flights;
+use lru::LruCache;
+use parking_lot::Mutex;
+use std::collections::{BTreeMap, BTreeSet};
+use std::num::NonZeroUsize;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::Instant;
+use vestibule_cluster::{ClusterCalls, Consistency};
+use vestibule_engine::{
+    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, GroupId, OrganisationId, Profile, ProfileOf,
+    ShowtimeRecord, ShowtimeState, VenueDetails, VenueId,
+};
+
+/// How many events are cached for pages.
+const BILL_MAX: usize = 1_024;
+
+/// How long an event is cached.
+const BILL_AGE_MAX: Duration = Duration::from_secs(10);
+
+/// For how many venues of one event the time zone is looked up. Times at other venues are shown in UTC.
+const ZONES_MAX: usize = 100;
+
+/// Events as they were last read, and when.
+type Bills = Mutex<LruCache<EventId, (Arc<OnTheBill>, Instant)>>;
+
+/// Events that were shown lately. Every page of a showtime needs its event, which seldom changes.
+pub(crate) struct Playbill {
+    known: Arc<Bills>,
+    reading: Flights<EventId, Arc<OnTheBill>>,
+}
+
+/// An event with its showtimes, by start.
+#[derive(Debug)]
+pub(crate) struct OnTheBill {
+    pub(crate) event: Box<EventEntry>,
+    pub(crate) showtimes: Vec<ShowtimeRecord>,
+    /// The name of its organisation.
+    pub(crate) seller: String,
+    venues: BTreeMap<VenueId, VenueDetails>,
+    /// Those of the event, its organisation and its venues.
+    profiles: BTreeMap<ProfileOf, Profile>,
+}
+
+impl OnTheBill {
+    /// The showtimes that buyers may choose from: not those that others have replaced.
+    pub(crate) fn on_offer(&self) -> impl Iterator<Item = &ShowtimeRecord> {
+        self.showtimes.iter().filter(|showtime| showtime.state != ShowtimeState::Archived)
+    }
+
+    /// The IANA name of a venue's time zone.
+    pub(crate) fn zone(&self, venue: VenueId) -> Option<&str> {
+        self.venues.get(&venue)?.time_zone.as_deref()
+    }
+
+    pub(crate) fn venues(&self) -> impl Iterator<Item = &VenueDetails> {
+        self.venues.values()
+    }
+
+    /// A text of a profile.
+    pub(crate) fn text(&self, of: ProfileOf, name: &str) -> Option<&str> {
+        self.profiles.get(&of)?.get(name).map(String::as_str)
+    }
+}
+
+impl Default for Playbill {
+    fn default() -> Self {
+        let known = LruCache::new(NonZeroUsize::new(BILL_MAX).unwrap_or(NonZeroUsize::MIN));
+        Self { known: Arc::new(Mutex::new(known)), reading: Flights::default() }
+    }
+}
+
+impl Playbill {
+    /// An event with its showtimes as pages show them: up to ten seconds old, and older while the directory does not
+    /// answer.
+    pub(crate) async fn event(&self, cluster: &ClusterCalls, id: EventId) -> Result<Arc<OnTheBill>, Fault> {
+        let known = self.known.lock().get(&id).cloned();
+        if let Some((bill, read_at)) = &known
+            && (read_at.elapsed() < BILL_AGE_MAX || cluster.is_silent(GroupId::DIRECTORY))
+        {
+            return Ok(Arc::clone(bill));
+        }
+        let (cluster, bills) = (cluster.clone(), Arc::clone(&self.known));
+        let read = || async move {
+            let bill = Arc::new(read_bill(&cluster, id, Consistency::AppliedMin(0)).await?);
+            bills.lock().put(id, (Arc::clone(&bill), Instant::now()));
+            Ok(bill)
+        };
+        match (self.reading.join(id, read).await, known) {
+            (Ok(bill), _) => Ok(bill),
+            // An old version is better than none. It is kept as long as a fresh one before the next try.
+            (Err(fault), Some((bill, _))) if fault.is_accident() => {
+                self.known.lock().put(id, (Arc::clone(&bill), Instant::now()));
+                Ok(bill)
+            }
+            (Err(fault), _) => {
+                self.known.lock().pop(&id);
+                Err(fault)
+            }
+        }
+    }
+
+    /// An event with its showtimes as of now. Pages show that from now on.
+    pub(crate) async fn event_now(&self, cluster: &ClusterCalls, id: EventId) -> Result<Arc<OnTheBill>, Fault> {
+        let bill = Arc::new(read_bill(cluster, id, Consistency::Linearizable).await?);
+        self.known.lock().put(id, (Arc::clone(&bill), Instant::now()));
+        Ok(bill)
+    }
+
+    /// Drops an event, because it has changed.
+    pub(crate) fn forget(&self, id: EventId) {
+        self.reading.forget(&id);
+        self.known.lock().pop(&id);
+    }
+
+    /// Drops all events, because a seller or a venue has changed.
+    pub(crate) fn forget_all(&self) {
+        let mut known = self.known.lock();
+        known.iter().for_each(|(id, _)| self.reading.forget(id));
+        known.clear();
+    }
+}
+
+async fn read_bill(cluster: &ClusterCalls, id: EventId, consistency: Consistency) -> Result<OnTheBill, Fault> {
+    let (event, showtimes) = read_event_at(cluster, id, consistency, |_| false).await?;
+    let venues: BTreeSet<VenueId> = showtimes.iter().map(|showtime| showtime.venue).collect();
+    let mut found = BTreeMap::new();
+    for &venue in venues.iter().take(ZONES_MAX) {
+        let query = DirectoryQuery::VenueDetails(venue);
+        // Nodes of an older version know neither this query nor time zones.
+        if let Ok(DirectoryAnswer::VenueDetails(Some(details))) = cluster.ask_directory(&query, consistency).await {
+            found.insert(venue, *details);
+        }
+    }
+    let query = DirectoryQuery::Organisation(event.organisation);
+    let seller = match cluster.ask_directory(&query, Consistency::AppliedMin(0)).await? {
+        DirectoryAnswer::Organisation(Some(record)) => record.name,
+        _ => String::new(),
+    };
+    let wanted = [ProfileOf::Event(id), ProfileOf::Organisation(event.organisation)];
+    let wanted = wanted.into_iter().chain(found.keys().copied().map(ProfileOf::Venue)).collect();
+    let profiles = cluster.profiles(wanted, consistency).await?;
+    Ok(OnTheBill { event, showtimes, seller, venues: found, profiles })
+}
+
+/// An event with its showtimes, by start, without those that are still being set up. An event that has only drafts is found
+/// only if its house `is_own`.
+pub(crate) async fn read_event(
+    cluster: &ClusterCalls,
+    id: EventId,
+    is_own: impl FnOnce(OrganisationId) -> bool,
+) -> Result<(Box<EventEntry>, Vec<ShowtimeRecord>), Fault> {
+    read_event_at(cluster, id, Consistency::AppliedMin(0), is_own).await
+}
+
+async fn read_event_at(
+    cluster: &ClusterCalls,
+    id: EventId,
+    consistency: Consistency,
+    is_own: impl FnOnce(OrganisationId) -> bool,
+) -> Result<(Box<EventEntry>, Vec<ShowtimeRecord>), Fault> {
+    let pick = |answer| match answer {
+        DirectoryAnswer::Event(event) => event,
+        _ => None,
+    };
+    let query = DirectoryQuery::Event(id);
+    let found = match consistency {
+        Consistency::Linearizable => {
+            pick(cluster.ask_directory(&query, consistency).await?).map(|it| (it, consistency))
+        }
+        Consistency::AppliedMin(_) => {
+            let found = cluster.find_in_directory(&query, pick).await?;
+            found.map(|(event, position)| (event, Consistency::AppliedMin(position.index)))
+        }
+    };
+    let ((event, consistency), query) = (found.ok_or_else(no_such_event)?, DirectoryQuery::Showtimes(id));
+    let DirectoryAnswer::Showtimes(mut showtimes) = cluster.ask_directory(&query, consistency).await? else {
+        return Err(Fault::internal("asking for showtimes gave something else"));
+    };
+
+    if showtimes.is_empty() && !is_own(event.organisation) && !is_listed(cluster, id, consistency).await? {
+        return Err(no_such_event());
+    }
+    showtimes.retain(|showtime| showtime.state != ShowtimeState::Provisioning);
+    Ok((event, showtimes))
+}
+
+/// Whether an event is in the public list.
+async fn is_listed(cluster: &ClusterCalls, id: EventId, consistency: Consistency) -> Result<bool, Fault> {
+    let just_this = EventFilter { after: Some(EventId(id.0.saturating_sub(1))), limit: 1, ..EventFilter::default() };
+    match cluster.ask_directory(&DirectoryQuery::Events(just_this), consistency).await? {
+        DirectoryAnswer::Events { events, .. } => Ok(events.iter().any(|event| event.event == id)),
+        _ => Err(Fault::internal("asking for events gave something else")),
+    }
+}

@@ -1,0 +1,277 @@
+//! The showtimes and layouts that are in memory, and the feeds that keep them current.
+
+use super::events::GroupEvents;
+use super::feed::Feed;
+use super::holders::Holders;
+use super::layout::Layout;
+use super::read_your_writes::Fact;
+use super::showtime::Showtime;
+use crate::common::config::GatewayConfig;
+use crate::common::error::{Fault, no_such_showtime};
+use crate::common::single_flight::Flights;
+use crate::common::metrics::Metrics;
+use lru::LruCache;
+use parking_lot::Mutex;
+use std::collections::BTreeMap;
+use std::num::NonZeroUsize;
+use std::sync::atomic::{AtomicU32, Ordering};
+use std::sync::{Arc, Weak};
+use std::time::Duration;
+use tokio::time::Instant;
+use vestibule_cluster::ClusterCalls;
+use vestibule_engine::{
+    DirectoryAnswer, DirectoryQuery, GroupId, HoldId, Holder, Refusal, ShowtimeId, ShowtimeState, TicketId, UserId,
+    VenueId,
+};
+
+/// Showtimes that do not exist are remembered for this long, so that guessed ids do not reach the directory.
+const ABSENT_AGE_MAX: Duration = Duration::from_secs(1);
+const ABSENT_MAX: usize = 10_000;
+/// Tickets whose last change through this gateway is remembered.
+const POSITIONS_MAX: usize = 200_000;
+/// When somebody names an unknown group, the number of groups is asked for at most this often.
+const GROUPS_AGE_MIN: Duration = Duration::from_secs(1);
+
+/// The cache of a gateway.
+pub(crate) struct Mirror {
+    cluster: ClusterCalls,
+    config: Arc<GatewayConfig>,
+    metrics: Metrics,
+    showtimes: Mutex<LruCache<ShowtimeId, Arc<Showtime>>>,
+    /// Showtimes that are in use, for instance by open streams, even if they have dropped out of `showtimes`. Loading a
+    /// second copy would take the feed away from the first.
+    held: Mutex<BTreeMap<ShowtimeId, Weak<Showtime>>>,
+    absent: Mutex<LruCache<ShowtimeId, Instant>>,
+    layouts: Mutex<LruCache<VenueId, Arc<Layout>>>,
+    showtimes_loading: Flights<ShowtimeId, Arc<Showtime>>,
+    layouts_loading: Flights<VenueId, Arc<Layout>>,
+    feeds: Mutex<BTreeMap<GroupId, Feed>>,
+    events: Mutex<BTreeMap<GroupId, Arc<GroupEvents>>>,
+    /// The last group that is known to exist, and when the directory was last asked for more.
+    groups: AtomicU32,
+    groups_asked_at: Mutex<Option<Instant>>,
+    /// The log index of the last change of a ticket made through this gateway.
+    positions: Mutex<LruCache<TicketId, u64>>,
+    holders: Arc<Holders>,
+}
+
+fn bounded<K: std::hash::Hash + Eq, V>(max: usize) -> Mutex<LruCache<K, V>> {
+    Mutex::new(LruCache::new(NonZeroUsize::new(max).unwrap_or(NonZeroUsize::MIN)))
+}
+
+impl Mirror {
+    pub(crate) fn new(cluster: ClusterCalls, config: Arc<GatewayConfig>, metrics: Metrics) -> Self {
+        Self {
+            cluster,
+            metrics,
+            showtimes: bounded(config.showtimes_max),
+            held: Mutex::default(),
+            absent: bounded(ABSENT_MAX),
+            layouts: bounded(config.layouts_max),
+            showtimes_loading: Flights::default(),
+            layouts_loading: Flights::default(),
+            feeds: Mutex::default(),
+            events: Mutex::default(),
+            groups: AtomicU32::new(0),
+            groups_asked_at: Mutex::new(None),
+            positions: bounded(POSITIONS_MAX),
+            holders: Arc::default(),
+            config,
+        }
+    }
+
+    /// A showtime that is on sale, or was.
+    pub(crate) async fn showtime(self: &Arc<Self>, id: ShowtimeId) -> Result<Arc<Showtime>, Fault> {
+        let showtime = match self.known_showtime(id)? {
+            Some(showtime) => showtime,
+            None => {
+                let mirror = Arc::clone(self);
+                self.showtimes_loading.join(id, || async move { mirror.load_showtime(id).await }).await?
+            }
+        };
+        showtime.keep_billing_current().await;
+        Ok(showtime)
+    }
+
+    /// The same, if it is in memory. Its billing may be old.
+    pub(crate) fn showtime_at_hand(&self, id: ShowtimeId) -> Option<Arc<Showtime>> {
+        self.showtimes.lock().get(&id).cloned()
+    }
+
+    /// A showtime that is in memory. Fails if it did not exist a moment ago.
+    fn known_showtime(&self, id: ShowtimeId) -> Result<Option<Arc<Showtime>>, Fault> {
+        if let Some(showtime) = self.showtime_at_hand(id) {
+            return Ok(Some(showtime));
+        }
+        if self.absent.lock().get(&id).is_some_and(|since| since.elapsed() < ABSENT_AGE_MAX) {
+            return Err(no_such_showtime());
+        }
+        let held = self.held.lock().get(&id).and_then(Weak::upgrade);
+        if let Some(showtime) = &held {
+            self.showtimes.lock().put(id, Arc::clone(showtime));
+        }
+        Ok(held)
+    }
+
+    async fn load_showtime(self: &Arc<Self>, id: ShowtimeId) -> Result<Arc<Showtime>, Fault> {
+        if let Some(showtime) = self.known_showtime(id)? {
+            return Ok(showtime);
+        }
+        let on_sale = |answer| match answer {
+            DirectoryAnswer::Showtime(found) => found.filter(|record| record.state != ShowtimeState::Provisioning),
+            _ => None,
+        };
+        let Some((record, _)) = self.cluster.find_in_directory(&DirectoryQuery::Showtime(id), on_sale).await? else {
+            self.absent.lock().put(id, Instant::now());
+            return Err(no_such_showtime());
+        };
+        // Its group exists, so no buyer's first command needs the directory to say so.
+        self.groups.fetch_max(id.group().0, Ordering::Relaxed);
+        let layout = self.layout(record.venue).await?;
+        let (cluster, config) = (self.cluster.clone(), Arc::clone(&self.config));
+        let showtime = Showtime::new(&record, layout, cluster, config, self.events(id.group()));
+        let mut held = self.held.lock();
+        held.retain(|_, showtime| showtime.strong_count() > 0);
+        // Another request may have loaded it meanwhile, if this one began before the showtime appeared.
+        let showtime = held.get(&id).and_then(Weak::upgrade).unwrap_or(showtime);
+        held.insert(id, Arc::downgrade(&showtime));
+        drop(held);
+        self.showtimes.lock().put(id, Arc::clone(&showtime));
+        Ok(showtime)
+    }
+
+    /// A showtime now exists. Forget that it did not.
+    pub(crate) fn appeared(&self, id: ShowtimeId) {
+        self.showtimes_loading.forget(&id);
+        self.absent.lock().pop(&id);
+    }
+
+    /// The events of a group, as far as this gateway knows them.
+    fn events(&self, group: GroupId) -> Arc<GroupEvents> {
+        let mut events = self.events.lock();
+        let new = || Arc::new(GroupEvents::new(group, self.cluster.clone(), Arc::clone(&self.holders)));
+        Arc::clone(events.entry(group).or_insert_with(new))
+    }
+
+    /// The layout of a venue.
+    pub(crate) async fn layout(self: &Arc<Self>, venue: VenueId) -> Result<Arc<Layout>, Fault> {
+        if let Some(layout) = self.layouts.lock().get(&venue) {
+            return Ok(Arc::clone(layout));
+        }
+        let mirror = Arc::clone(self);
+        self.layouts_loading.join(venue, || async move { mirror.load_layout(venue).await }).await
+    }
+
+    async fn load_layout(&self, venue: VenueId) -> Result<Arc<Layout>, Fault> {
+        if let Some(layout) = self.layouts.lock().get(&venue) {
+            return Ok(Arc::clone(layout));
+        }
+        let pick = |answer| match answer {
+            DirectoryAnswer::Venue(found) => found,
+            _ => None,
+        };
+        let found = self.cluster.find_in_directory(&DirectoryQuery::Venue(venue), pick).await?;
+        let (record, _) = found.ok_or(Refusal::NoSuchVenue)?;
+        let layout = Arc::new(Layout::new(&record)?);
+        self.layouts.lock().put(venue, Arc::clone(&layout));
+        Ok(layout)
+    }
+
+    /// Drops the layout of a venue, because it has changed.
+    pub(crate) fn forget_layout(&self, venue: VenueId) {
+        self.layouts_loading.forget(&venue);
+        self.layouts.lock().pop(&venue);
+    }
+
+    /// The name or the city of a venue has changed.
+    pub(crate) fn forget_venue(&self, venue: VenueId) {
+        self.forget_layout(venue);
+        let held: Vec<_> = self.held.lock().values().filter_map(Weak::upgrade).collect();
+        held.iter().filter(|showtime| showtime.info.venue == venue).for_each(|showtime| showtime.forget_billing());
+    }
+
+    /// A showtime whose seats are followed by a feed.
+    pub(crate) async fn seats(self: &Arc<Self>, id: ShowtimeId) -> Result<Arc<Showtime>, Fault> {
+        let showtime = self.showtime(id).await?;
+        if showtime.start_following() {
+            let group = showtime.group();
+            let start = || Feed::start(group, self.cluster.clone(), self.metrics.clone(), self.events(group));
+            let mut feeds = self.feeds.lock();
+            let feed = feeds.entry(group).or_insert_with(start);
+            if !feed.follow(Arc::clone(&showtime)) {
+                let feed = start();
+                feed.follow(Arc::clone(&showtime));
+                feeds.insert(group, feed);
+            }
+        }
+        showtime.seats_ready(self.config.read_patience).await?;
+        Ok(showtime)
+    }
+
+    /// Call this when this gateway has made a hold.
+    pub(crate) fn hold_made(&self, hold: HoldId, user: UserId, showtime: &Showtime) {
+        self.holders.put(hold, Holder { showtime: showtime.id(), user });
+        showtime.answered(Fact::Held(hold));
+    }
+
+    /// Who has or had a hold, if this gateway knows it.
+    pub(crate) fn holder(&self, hold: HoldId) -> Option<Holder> {
+        self.holders.get(hold)
+    }
+
+    /// Call this when this gateway has released a hold.
+    pub(crate) fn hold_released(&self, hold: HoldId) {
+        let showtime = self.holder(hold).and_then(|holder| self.showtimes.lock().get(&holder.showtime).cloned());
+        if let Some(showtime) = showtime {
+            showtime.answered(Fact::Released(hold));
+        }
+    }
+
+    /// How many shard groups there are.
+    pub(crate) async fn group_count(&self) -> Result<u32, Fault> {
+        let last = |answer| match answer {
+            DirectoryAnswer::Groups(groups) => groups.iter().map(|record| record.group.0).max(),
+            _ => None,
+        };
+        let found = self.cluster.find_in_directory(&DirectoryQuery::Groups, last).await?;
+        Ok(found.map_or(0, |(last, _)| last))
+    }
+
+    /// Refuses a group that does not exist, since no node could answer for it.
+    pub(crate) async fn check_group(&self, group: GroupId, absent: fn() -> Fault) -> Result<(), Fault> {
+        if group == GroupId::DIRECTORY {
+            return Err(absent());
+        }
+        let is_unknown = || group.0 > self.groups.load(Ordering::Relaxed);
+        if is_unknown() && self.groups_asked_at.lock().is_none_or(|at| at.elapsed() > GROUPS_AGE_MIN) {
+            let enough = |answer| match answer {
+                DirectoryAnswer::Groups(groups) => {
+                    groups.iter().map(|record| record.group.0).max().filter(|last| *last >= group.0)
+                }
+                _ => None,
+            };
+            let found = self.cluster.find_in_directory(&DirectoryQuery::Groups, enough).await?;
+            self.groups.fetch_max(found.map_or(0, |(last, _)| last), Ordering::Relaxed);
+            *self.groups_asked_at.lock() = Some(Instant::now());
+        }
+        if is_unknown() { Err(absent()) } else { Ok(()) }
+    }
+
+    /// Call this when a ticket was changed through this gateway.
+    pub(crate) fn ticket_changed(&self, ticket: TicketId, index: u64) {
+        let mut positions = self.positions.lock();
+        let index = positions.get(&ticket).map_or(index, |&known| known.max(index));
+        positions.put(ticket, index);
+    }
+
+    /// The log index of the last change of a ticket made through this gateway, 0 if there was none.
+    pub(crate) fn ticket_position(&self, ticket: TicketId) -> u64 {
+        self.positions.lock().get(&ticket).copied().unwrap_or(0)
+    }
+
+    /// Updates the metrics of this cache.
+    pub(crate) fn measure(&self) {
+        let age = self.feeds.lock().values().map(Feed::age).max().unwrap_or_default();
+        self.metrics.mirror(age, self.showtimes.lock().len());
+    }
+}

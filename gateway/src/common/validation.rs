@@ -1,0 +1,136 @@
+//! Checks for text that people type. They apply only to new input: stored data was accepted by the rules of its time.
+
+use super::error::{Fault, out_of_bounds};
+use vestibule_engine::BUYER_LEN_MAX;
+pub(crate) use vestibule_notifications::links::order_number;
+
+/// Refuses control characters in a name or title, and text of which nothing is visible.
+pub(crate) fn check_name(field: &str, text: &str) -> Result<(), Fault> {
+    if !text.is_empty() && text.chars().all(is_blank) {
+        return Err(out_of_bounds(field, "it contains no visible text"));
+    }
+    check_line(field, text)
+}
+
+/// Refuses control characters in a text of one line.
+pub(crate) fn check_line(field: &str, text: &str) -> Result<(), Fault> {
+    check(field, text, |_| false)
+}
+
+/// Refuses control characters in a text that may have several lines.
+pub(crate) fn check_lines(field: &str, text: &str) -> Result<(), Fault> {
+    check(field, text, |letter| matches!(letter, '\n' | '\r' | '\t'))
+}
+
+fn check(field: &str, text: &str, is_allowed: fn(char) -> bool) -> Result<(), Fault> {
+    // The last two reverse the direction of all text after them.
+    let is_control = |&letter: &char| letter.is_control() || matches!(letter, '\u{202d}' | '\u{202e}');
+    match text.chars().filter(is_control).find(|&letter| !is_allowed(letter)) {
+        Some(bad) => Err(out_of_bounds(field, format!("it has the control character U+{:04X}", u32::from(bad)))),
+        None => Ok(()),
+    }
+}
+
+/// The name of a buyer, trimmed.
+pub(crate) fn buyer(text: &str) -> Result<String, Fault> {
+    let name = text.trim_matches(is_blank);
+    check_line("name", name)?;
+    match name.chars().count() {
+        0 => Err(out_of_bounds("name", "it contains no visible text")),
+        1..=BUYER_LEN_MAX => Ok(name.to_owned()),
+        len => Err(out_of_bounds("name", format!("{len} characters are more than {BUYER_LEN_MAX}"))),
+    }
+}
+
+/// An e-mail address, without what keyboards and copying add: spaces, invisible characters, the wide forms of Japanese
+/// keyboards, and the name in `Ann <ann@example.org>`.
+pub(crate) fn address(text: &str) -> Result<String, Fault> {
+    let narrow = |letter| match letter {
+        '！'..='～' => char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter),
+        '。' => '.',
+        other => other,
+    };
+    let text: String = text.trim_matches(is_blank).chars().map(narrow).collect();
+    let address = text.strip_suffix('>').and_then(|named| named.split_once('<')).map_or(&*text, |(_, address)| address);
+    // RFC 5322, with the letters of all scripts: RFC 6532.
+    let is_word = |word: &str, signs: &str| {
+        !word.is_empty() && word.chars().all(|letter| !letter.is_ascii_punctuation() || signs.contains(letter))
+    };
+    let is_quoted = |name: &str| name.len() > 2 && name.starts_with('"') && name.ends_with('"');
+    let is_label = |label: &str| is_word(label, "-") && !label.starts_with('-') && !label.ends_with('-');
+    let is_address = address.rsplit_once('@').is_some_and(|(name, host)| {
+        let is_name = is_quoted(name) || name.split('.').all(|word| is_word(word, "!#$%&'*+-/=?^_`{|}~"));
+        is_name && host.contains('.') && host.split('.').all(is_label)
+    });
+    let turns_text = |letter| matches!(letter, '\u{61c}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    if is_address && !address.chars().any(|letter| is_blank(letter) || letter.is_control() || turns_text(letter)) {
+        Ok(address.to_owned())
+    } else {
+        Err(out_of_bounds("email", "it is no address"))
+    }
+}
+
+/// Hosts at which many people have their addresses.
+const COMMON_HOSTS: [&str; 8] =
+    ["gmail.com", "googlemail.com", "hotmail.com", "outlook.com", "yahoo.com", "icloud.com", "t-online.de", "web.de"];
+/// Hosts that exist, and differ from a common one by one letter.
+const SIMILAR_HOSTS: [&str; 4] = ["mail.com", "email.com", "ymail.com", "cloud.com"];
+
+/// The address that somebody probably meant who typed this: with a comma for a dot, without the end of a common host, or
+/// with one slip in it.
+pub(crate) fn meant_address(text: &str) -> Option<String> {
+    let (name, typed) = text.trim().rsplit_once('@')?;
+    let host = typed.trim_end_matches(['.', ',']).replace(',', ".").to_lowercase();
+    let is_known = COMMON_HOSTS.contains(&&*host) || SIMILAR_HOSTS.contains(&&*host);
+    // A short name is one slip away from many others.
+    let is_meant = |common: &&str| {
+        common.split('.').next() == Some(&host) || common.len() > 8 && is_one_slip(host.as_bytes(), common.as_bytes())
+    };
+    let host = COMMON_HOSTS.into_iter().find(is_meant).filter(|_| !is_known).unwrap_or(&host);
+    address(&format!("{name}@{host}")).ok().filter(|_| *host != typed.to_lowercase())
+}
+
+/// Whether one letter is wrong, missing or too many, or two are swapped.
+fn is_one_slip(typed: &[u8], right: &[u8]) -> bool {
+    let same = typed.iter().zip(right).take_while(|(a, b)| a == b).count();
+    match (&typed[same..], &right[same..]) {
+        ([a, b, typed @ ..], [c, d, right @ ..]) if (a, b) == (d, c) && typed == right => true,
+        (typed, right) => {
+            typed.get(1..) == Some(right) || right.get(1..) == Some(typed) || typed.get(1..) == right.get(1..)
+        }
+    }
+}
+
+/// White space and invisible characters.
+fn is_blank(letter: char) -> bool {
+    letter.is_whitespace() || matches!(letter, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}')
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{address, meant_address};
+
+    #[test]
+    fn a_slip_in_an_address_is_noticed() {
+        for host in ["gmail", "gmail,com", "gmial.com", "gmai.com", "gmail.con", "gmaill.com", "Gmail.com."] {
+            assert_eq!(meant_address(&format!("Ann@{host}")).as_deref(), Some("Ann@gmail.com"), "{host}");
+        }
+        assert_eq!(meant_address("ann@example,com").as_deref(), Some("ann@example.com"));
+        for typed in
+            ["ann@gmail.com", "Ann@GMAIL.com", "ann@mail.com", "ann@weg.de", "ann@yahoo.fr", "ann@example", "@", ""]
+        {
+            assert_eq!(meant_address(typed), None, "{typed}");
+        }
+    }
+
+    #[test]
+    fn an_address_is_one_to_which_mail_can_go() {
+        for typed in ["Ann Example <ann@example.org>", "ann＠example．org", " ann@example.org\u{200b}"] {
+            assert_eq!(address(typed).ok().as_deref(), Some("ann@example.org"), "{typed}");
+        }
+        assert!(address("o'neill+x@example.org").is_ok() && address("jörg@müller.example").is_ok());
+        let wrong = "ann@example,org ann@example.org, mailto:ann@example.org ann@example a..b@example.org ann.@example.org \
+                     ann@example.org/ a\u{202e}b@example.org <a@example.org>,<b@example.org>";
+        wrong.split(' ').for_each(|typed| assert!(address(typed).is_err(), "{typed}"));
+    }
+}

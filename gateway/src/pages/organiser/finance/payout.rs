@@ -1,0 +1,49 @@
+//! A provider's payout list beside the ledger.
+
+use super::ledger::{page, refuse};
+use crate::services::reference_of;
+use crate::http::problem::Problem;
+use crate::pages::form::Form;
+use crate::pages::organiser::order_transactions::named;
+use crate::pages::view_models::money;
+use crate::pages::visit::Visit;
+use crate::tokens::Caller;
+use axum::extract::Request;
+use axum::response::Response;
+use http::StatusCode;
+use vestibule_engine::LedgerLine;
+use vestibule_web::View;
+use vestibule_web::views::{PayoutPage, PayoutRow};
+
+/// How many lines a page shows.
+const ROWS_MAX: usize = 500;
+
+/// `POST /organiser/money/payout`
+pub(crate) async fn compare(caller: Caller, visit: Visit, request: Request) -> Result<Response, Problem> {
+    let desk = visit.desk.clone();
+    caller.organiser()?;
+    let (_, file) = Form::with_file(request, &desk).await?;
+    let payout = match desk.compare_payout(caller, file).await {
+        Ok(payout) => payout,
+        Err(fault) => return refuse(caller, visit, "payout", fault).await,
+    };
+    let ours = |line: &LedgerLine| (named(line.order), money(line.amount));
+    let listed = payout.compared().map(|(row, result, line)| {
+        let theirs = Some((row.line as u64, money(row.gross), money(row.fee)));
+        PayoutRow { label: row.label.clone(), result, theirs, ours: line.map(ours) }
+    });
+    let missing = payout.missing().map(|line| PayoutRow {
+        label: reference_of(line).to_owned(),
+        result: "missing",
+        theirs: None,
+        ours: Some(ours(line)),
+    });
+    let agrees = |row: &PayoutRow| ["same", "account"].contains(&row.result);
+    let mut rows: Vec<_> = listed.chain(missing).collect();
+    rows.sort_by_key(agrees);
+    let (differences, more) =
+        (rows.iter().filter(|row| !agrees(row)).count() as u64, rows.len().saturating_sub(ROWS_MAX) as u64);
+    rows.truncate(ROWS_MAX);
+    let sums = payout.sums().into_iter().map(|sums| sums.map(money)).collect();
+    page(caller, visit, StatusCode::OK, &View::Payout(PayoutPage { sums, differences, rows, more })).await
+}

@@ -1,0 +1,56 @@
+//! The figures of a sale, as its console and the list of showtimes show them.
+
+use crate::services::Desk;
+use crate::http::problem::Problem;
+use crate::cache::{OnTheBill, Showtime, Status};
+use crate::pages::view_models::{moment, money};
+use crate::tokens::Caller;
+use std::sync::Arc;
+use vestibule_engine::{Method, OrderState, QueueState};
+use vestibule_web::views::{Figures, LineFigures, SaleState};
+
+/// The figures of a sale, from its status.
+pub(super) async fn figures(
+    desk: &Desk,
+    caller: Caller,
+    showtime: &Arc<Showtime>,
+    bill: Option<&OnTheBill>,
+    status: &Status,
+) -> Result<Figures, Problem> {
+    let report = desk.see_report(caller, showtime.id()).await?;
+    let view = &status.view;
+    let sum = |of: fn(&vestibule_engine::CategoryCounts) -> u32| -> u64 {
+        report.categories.iter().map(|category| u64::from(of(category))).sum()
+    };
+    let (available, held, sold) = (sum(|c| c.available), sum(|c| c.held), sum(|c| c.sold));
+    let blocked = sum(|c| c.blocked);
+    let state = match view.state {
+        QueueState::Scheduled | QueueState::Prequeue => SaleState::Soon,
+        QueueState::Closed => SaleState::Closed,
+        _ if available + held == 0 => SaleState::SoldOut,
+        QueueState::Paused => SaleState::Paused,
+        QueueState::Open => SaleState::Selling,
+    };
+    let (queue, admission) = (&report.queue, &view.sale.admission);
+    let line = matches!(view.sale.method, Method::Draw | Method::Fifo).then(|| LineFigures {
+        // Tickets that were given up before their turn may still be counted as waiting.
+        waiting: view.joined.saturating_sub(view.cursor.max(queue.left)),
+        left: queue.left,
+        rate_max: admission.rate_per_minute,
+        inside: view.active,
+        inside_max: admission.active_max,
+    });
+    let mut paid = report.captured;
+    paid.amount -= report.refunded.amount;
+    Ok(Figures {
+        state,
+        opens_at: view.sale.opens_at.map(|at| moment(at, bill.and_then(|bill| bill.zone(showtime.info.venue)))),
+        sold,
+        held,
+        blocked,
+        seats: available + held + sold + blocked,
+        paid: money(paid),
+        orders: report.orders.get(&OrderState::Completed).copied().unwrap_or_default(),
+        line,
+    })
+}

@@ -1,0 +1,116 @@
+//! Converts values of the cluster into those of the pages.
+
+use crate::services::OrderHere;
+pub(super) use crate::common::validation::order_number;
+use crate::cache::{Layout, OnTheBill, Showtime};
+use std::collections::BTreeMap;
+use vestibule_engine::{CategoryCounts, HoldId, Places, SeatId, Timestamp};
+use vestibule_notifications::passes::{self, Spot};
+use vestibule_notifications::seats;
+use vestibule_web::views::{HoldItem, Moment, Money, Pass, PassState, PriceGroup, SeatKind, SeatName, Show};
+
+pub(super) fn money(money: vestibule_engine::Money) -> Money {
+    Money { amount: money.amount, currency: money.currency.to_string() }
+}
+
+/// A time in the zone with this name. Without a name it is shown in UTC.
+pub(super) fn moment(at: Timestamp, zone: Option<&str>) -> Moment {
+    Moment { millis: i64::try_from(at.0).unwrap_or(i64::MAX), zone: zone.map(str::to_owned) }
+}
+
+/// Whole seconds from `now` until `at`; 0 if it has passed.
+pub(super) fn secs_until(at: Timestamp, now: Timestamp) -> u64 {
+    at.0.saturating_sub(now.0).div_ceil(1_000)
+}
+
+/// Event, time and venue of a showtime. Without `bill`, the event's title and the time zone are missing.
+pub(super) fn show(showtime: &Showtime, bill: Option<&OnTheBill>) -> Show {
+    let (info, billing) = (&showtime.info, showtime.billing());
+    Show {
+        showtime: info.showtime.to_string(),
+        event: Some(info.event.to_string()),
+        title: bill.map(|bill| bill.event.details.title.clone()).unwrap_or_default(),
+        starts_at: moment(billing.starts_at, bill.and_then(|bill| bill.zone(info.venue))),
+        venue: Some(billing.venue.name.clone()),
+        city: Some(billing.venue.city.clone()),
+    }
+}
+
+/// Prices, and how many seats are left at each, in the order of the layout.
+pub(super) fn price_groups(counts: &[CategoryCounts]) -> Vec<PriceGroup> {
+    let group = |counts: &CategoryCounts| PriceGroup {
+        name: counts.name.clone(),
+        price: Some(money(counts.price)),
+        left: Some(counts.available.into()),
+    };
+    counts.iter().map(group).collect()
+}
+
+fn seat_name(layout: &Layout, seat: SeatId) -> Option<SeatName> {
+    seats::name_of(&layout.map, &layout.index, seat)
+}
+
+/// The wheelchair spaces and companion seats among these, by their ids.
+pub(super) fn kinds(layout: &Layout, seats: impl Iterator<Item = SeatId>) -> BTreeMap<String, SeatKind> {
+    seats.filter_map(|seat| Some((layout.index.label(seat)?.to_owned(), kind_of(layout, seat)?))).collect()
+}
+
+fn kind_of(layout: &Layout, seat: SeatId) -> Option<SeatKind> {
+    seats::kind_of(&layout.map, &layout.index, seat)
+}
+
+/// Where a seat stands in a list.
+pub(super) fn listed_at(layout: &Layout, seat: SeatId) -> impl Ord + use<> {
+    seats::listed_at(&layout.map, &layout.index, seat)
+}
+
+/// What these cost together. `None` if there are none.
+pub(super) fn total(items: &[HoldItem]) -> Option<Money> {
+    let prices = items.iter().map(|(HoldItem::Seat { price, .. } | HoldItem::Places { price, .. })| price.clone());
+    prices.reduce(|sum, price| Money { amount: sum.amount.saturating_add(price.amount), ..sum })
+}
+
+/// Seats and places with the prices that they have in a hold, or would have in a new one.
+pub(super) fn items(places: &Places, hold: Option<HoldId>, showtime: &Showtime) -> Vec<HoldItem> {
+    let (layout, particulars) = (&showtime.layout, showtime.particulars());
+    let prices = hold.map_or(&*particulars.prices, |hold| particulars.prices_of(hold));
+    let mut seats = places.seats.clone();
+    seats.sort_by_cached_key(|&seat| listed_at(layout, seat));
+    let price = |category: vestibule_engine::CategoryId| prices.get(usize::from(category.0)).copied();
+    let seats = seats.iter().filter_map(|&seat| {
+        Some(HoldItem::Seat {
+            id: layout.index.label(seat)?.to_owned(),
+            name: seat_name(layout, seat)?,
+            price: money(price(layout.index.category(seat)?)?),
+        })
+    });
+    let areas = places.areas.iter().filter_map(|&(id, quantity)| {
+        let area = layout.map.area(id)?;
+        let mut price = price(area.category)?;
+        price.amount = price.amount.saturating_mul(quantity.into());
+        Some(HoldItem::Places { area: area.name.clone(), quantity, price: money(price) })
+    });
+    seats.chain(areas).collect()
+}
+
+/// A pass with the name and price of its place, and the name of the guest.
+pub(super) fn pass(pass: passes::Pass, OrderHere { order, name, showtime }: &OrderHere) -> Pass {
+    let (layout, particulars) = (&showtime.layout, showtime.particulars());
+    let prices = particulars.prices_of(order.hold);
+    let (seat, area, category) = match pass.spot {
+        Spot::Seat(id) => (seat_name(layout, id), None, layout.index.category(id)),
+        Spot::InArea(id, _) => {
+            let area = layout.map.area(id);
+            (None, area.map(|area| area.name.clone()), area.map(|area| area.category))
+        }
+    };
+    let price = category.and_then(|category| prices.get(usize::from(category.0)));
+    Pass {
+        state: if pass.code.is_some() { PassState::Valid } else { PassState::Void },
+        code: pass.code.unwrap_or_default(),
+        seat,
+        area,
+        price: price.map(|&price| money(price)),
+        holder: name.clone(),
+    }
+}

@@ -1,0 +1,184 @@
+//! Limits the requests of each address, and then those of each [subject](subjects).
+//!
+//! ```text
+//!   connection, X-Forwarded-For ──▶ proxies ──▶ address ──▶ spent ──▶ subjects ──▶ on to the handler, or 429
+//! ```
+//!
+//! The limit is off until [`Gateway::with_address_limit`](crate::Gateway::with_address_limit) names the proxies: behind
+//! an unknown proxy everybody would count as one address. Each gateway counts for itself.
+
+mod proxies;
+mod gcra;
+mod subjects;
+
+use crate::services::Desk;
+use crate::http::links::SHORT_LINKS;
+use crate::http::problem::Problem;
+use axum::extract::{ConnectInfo, Request};
+use axum::middleware::Next;
+use axum::response::{IntoResponse, Response};
+use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode};
+pub(crate) use proxies::Proxies;
+use proxies::is_forwarded;
+use gcra::{Refused, Spent, key_of};
+use std::net::{IpAddr, SocketAddr};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+pub(crate) use subjects::Subjects;
+use vestibule_api::Code;
+
+/// As how many requests one counts that changes something or makes a guest.
+const CHANGE: u32 = 10;
+/// How many wrong links to tickets an address may try in a minute. People mistype, and many may share an address.
+const GUESSES: u32 = 20;
+/// How many sign-ins of an address may fail in an hour.
+const FAILED_SIGN_INS: u32 = 30;
+const SIGN_INS: [&str; 3] = ["/api/v1/auth/login", "/api/v1/auth/link", "/account/sign-in"];
+/// Many people may share an address, and are refused together: they are spread over so many seconds.
+const SPREAD_SECS: u128 = 10;
+/// Paths that count as nothing. A page without its styles and scripts is worse than none, and whoever looks after the
+/// gateway must always be answered. A payment provider sends the notices of all buyers from a few addresses.
+const FREE: [&str; 4] = ["/assets/", "/health/", "/metrics", crate::services::NOTICES];
+
+const RATE_LIMIT: HeaderName = HeaderName::from_static("ratelimit");
+const RATE_LIMIT_POLICY: HeaderName = HeaderName::from_static("ratelimit-policy");
+
+/// The limit for each address.
+pub(crate) struct Limits {
+    proxies: Proxies,
+    quota: Quota,
+    guessed: Spent,
+    failed: Spent,
+    has_warned: AtomicBool,
+}
+
+/// So many requests a minute for each of one kind.
+struct Quota {
+    name: &'static str,
+    spent: Spent,
+    policy: HeaderValue,
+}
+
+impl Quota {
+    fn new(name: &'static str, per_minute: u32, salt: u64) -> Self {
+        let per_minute = per_minute.max(CHANGE);
+        Self {
+            name,
+            spent: Spent::new(per_minute, salt),
+            policy: quota_header(format!("\"{name}\";q={per_minute};w=60")),
+        }
+    }
+
+    /// Tells a client its quota (draft-ietf-httpapi-ratelimit-headers-12), before any other that the answer tells of.
+    fn tell(&self, left: u64, headers: &mut HeaderMap) {
+        let left = quota_header(format!("\"{}\";a={left}", self.name));
+        for (name, value) in [(RATE_LIMIT_POLICY, self.policy.clone()), (RATE_LIMIT, left)] {
+            let both = headers.get(&name).map(|other| [value.as_bytes(), b", ", other.as_bytes()].concat());
+            headers.insert(name, both.and_then(|both| both.try_into().ok()).unwrap_or(value));
+        }
+    }
+}
+
+impl Limits {
+    /// `salt` must be unknown to others.
+    pub(crate) fn new(per_minute: u32, proxies: Proxies, salt: u64) -> Self {
+        let (quota, guessed) = (Quota::new("address", per_minute, salt), Spent::new(GUESSES, salt));
+        let failed = Spent::within(Duration::from_secs(60 * 60), FAILED_SIGN_INS, salt);
+        Self { proxies, quota, guessed, failed, has_warned: AtomicBool::new(false) }
+    }
+
+    /// The address from which a request was sent. `None` if it is not known, or was named as a proxy.
+    fn sender(&self, peer: SocketAddr, headers: &HeaderMap) -> Option<IpAddr> {
+        let sender = self.proxies.sender(peer.ip(), headers);
+        if sender.is_none() && !is_forwarded(headers) {
+            self.warn(|| {
+                let proxy = peer.ip();
+                tracing::warn!(%proxy, "a trusted proxy does not say for whom it asks: its requests are not limited");
+            });
+        }
+        sender
+    }
+
+    /// Counts a request that changes nothing, and tells the quota in its answer. Counts nothing if there is none left.
+    pub(super) fn allows_read(&self, peer: Option<SocketAddr>, headers: &HeaderMap, answer: &mut HeaderMap) -> bool {
+        let Some(address) = peer.and_then(|peer| self.sender(peer, headers)) else { return true };
+        self.quota.spent.take(key_of(address), 1).map(|left| self.quota.tell(left, answer)).is_ok()
+    }
+
+    /// Warns once only: whoever sends the requests could fill the log.
+    fn warn(&self, warning: impl FnOnce()) {
+        if !self.has_warned.swap(true, Ordering::Relaxed) {
+            warning();
+        }
+    }
+
+    /// The quota for the failures of a request that tries a secret, and the statuses that are failures.
+    fn failures_of(&self, method: &Method, path: &str) -> Option<(&Spent, &'static [StatusCode])> {
+        if path.starts_with(SHORT_LINKS) {
+            return Some((&self.guessed, &[StatusCode::NOT_FOUND]));
+        }
+        (method == Method::POST && SIGN_INS.contains(&path))
+            .then_some((&self.failed, &[StatusCode::UNAUTHORIZED, StatusCode::UNPROCESSABLE_ENTITY]))
+    }
+}
+
+/// The other end of the request's connection, if that has an address.
+pub(super) fn peer_of(request: &Request) -> Option<SocketAddr> {
+    request.extensions().get::<ConnectInfo<SocketAddr>>().map(|peer| peer.0)
+}
+
+fn quota_header(text: String) -> HeaderValue {
+    HeaderValue::from_str(&text).expect("a name and numbers fit into a header")
+}
+
+/// As how many requests it counts.
+fn count_of(method: &Method, path: &str) -> u32 {
+    match method {
+        _ if FREE.iter().any(|free| path.starts_with(free)) => 0,
+        method if method.is_safe() => 1,
+        _ => CHANGE,
+    }
+}
+
+/// 429, until a little after the quota is enough again.
+fn too_many(desk: &Desk, wait: Duration, detail: String) -> Response {
+    desk.metrics.limited();
+    let secs = wait.as_secs() as u32 + 1 + (desk.ids.draw() % SPREAD_SECS) as u32;
+    Problem::new(Code::TooManyRequests, detail).come_again(|| secs).into_response()
+}
+
+/// Refuses a request if its address, or its subject, has sent too many.
+pub(crate) async fn limit(
+    desk: &Desk,
+    limits: Option<&Limits>,
+    subjects: &Subjects,
+    request: Request,
+    next: Next,
+) -> Response {
+    let Some(limits) = limits else { return subjects.limit(desk, request, next).await };
+    let count = count_of(request.method(), request.uri().path());
+    let sender =
+        if count == 0 { None } else { peer_of(&request).and_then(|peer| limits.sender(peer, request.headers())) };
+    let Some(address) = sender else { return subjects.limit(desk, request, next).await };
+    let (key, failures) = (key_of(address), limits.failures_of(request.method(), request.uri().path()));
+    if let Some(Err(Refused { wait, .. })) = failures.map(|(spent, _)| spent.has_left(key)) {
+        return too_many(desk, wait, "too many tries from this address have failed".to_owned());
+    }
+    let (left, mut response) = match limits.quota.spent.take(key, count) {
+        Ok(left) => (left, subjects.limit(desk, request, next).await),
+        Err(Refused { left, wait }) => {
+            if is_forwarded(request.headers()) {
+                limits.warn(|| {
+                    tracing::warn!(%address, "too many requests come from an address that forwards them: if it is a proxy of \
+                         yours, name it in --trusted-proxies");
+                });
+            }
+            (left, too_many(desk, wait, "too many requests have come from this address".to_owned()))
+        }
+    };
+    if let Some((spent, _)) = failures.filter(|(_, statuses)| statuses.contains(&response.status())) {
+        spent.charge(key);
+    }
+    limits.quota.tell(left, response.headers_mut());
+    response
+}

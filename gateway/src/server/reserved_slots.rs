@@ -1,0 +1,50 @@
+//! Slots on top of the others, for those who are admitted: when there is too much, whoever is buying goes on buying.
+//!
+//! The cluster is not asked who is admitted. An admission token says so, and a browser has one in a cookie.
+
+use super::credential::{Shown, shown};
+use super::load_shed::{Slot, Slots};
+use crate::services::Desk;
+use crate::pages::ADMITTED;
+use crate::tokens::Grant;
+use http::{HeaderMap, Method};
+use std::sync::Arc;
+use std::time::Duration;
+
+/// Nearly all tokens are checked at once. A request without a slot does not wait long for the others.
+const PATIENCE: Duration = Duration::from_millis(100);
+
+pub(super) struct Reserve(Arc<Slots>);
+
+impl Reserve {
+    /// A quarter of the other slots.
+    pub(super) fn beside(requests_max: usize) -> Self {
+        Self(Slots::new(requests_max / 4))
+    }
+
+    /// A slot for a request that found no other, if it may have one.
+    pub(super) async fn take(&self, desk: &Desk, method: &Method, path: &str, headers: &HeaderMap) -> Option<Slot> {
+        let grant = async |cookie| match shown(desk, headers, cookie)? {
+            Shown::Token(token) => Some(desk.tokens.verify(&token).await.ok()?.caller.grant),
+            Shown::ApiKey(_) => None,
+        };
+        let may = async {
+            (is_buying(method, path) && grant("session").await.is_some())
+                || matches!(grant(ADMITTED).await, Some(Grant::Admission { .. }))
+        };
+        tokio::time::timeout(PATIENCE, may).await.ok().filter(|may| *may).and_then(|_| self.0.take(path).ok())
+    }
+}
+
+/// Whether a request is about a hold or an order, or claims an admission.
+fn is_buying(method: &Method, path: &str) -> bool {
+    let parts: Vec<&str> = path.strip_prefix("/api/v1").unwrap_or(path).split('/').skip(1).take(7).collect();
+    match parts[..] {
+        ["holds", id, ..] => id.starts_with("hold_"),
+        ["orders", id, ..] => id.starts_with("order_"),
+        ["orders"]
+        | ["showtimes", _, "holds" | "hold" | "checkout" | "claim"]
+        | ["showtimes", _, "queue", "entries", _, "claim"] => method == Method::POST,
+        _ => false,
+    }
+}

@@ -1,0 +1,220 @@
+//! What a draft says so far, and what it still lacks.
+
+use super::expected_demand::Crowd;
+use super::sale_settings::SaleChange;
+use crate::common::error::{Fault, out_of_bounds};
+use crate::common::time_zones;
+use crate::cache::Layout;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use vestibule_api::time::time_text;
+use vestibule_engine::{Currency, EventDetails, Method, Money, Sale, ShowtimeId, Timestamp, VenueDetails, VenueId};
+
+/// What is planned so far, stored as JSON: every new member needs a default, and none is ever renamed.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Outline {
+    /// The details of the event, if the draft creates it.
+    pub(crate) event: EventDetails,
+    pub(crate) venue: Option<VenueId>,
+    /// The IANA name of the time zone in which times were entered, until the venue has one.
+    pub(crate) zone: Option<String>,
+    /// When the show begins. Each date becomes a showtime of its own.
+    pub(crate) dates: Vec<Timestamp>,
+    pub(crate) currency: Option<Currency>,
+    /// By category. Categories without a price yet are missing.
+    pub(crate) prices: BTreeMap<String, Money>,
+    /// Its times are those of the first showtime. Sales of the others end as long before they begin.
+    pub(crate) sale: Sale,
+    pub(crate) accessible: Option<AccessibleHours>,
+    /// Warnings about the file from which the venue was made: where, and what.
+    pub(crate) notes: Vec<[String; 2]>,
+    /// Whether an organiser has set the pace of the line. Until then it is derived from the venue's size.
+    pub(crate) has_pace: bool,
+    /// The showtime of which this is a copy. What that keeps back when the draft is published is kept back here too,
+    /// if both have the same layout.
+    pub(crate) original: Option<ShowtimeId>,
+    pub(crate) crowd: Crowd,
+}
+
+/// See [`SaleChange::accessible_opens_hours`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct AccessibleHours {
+    pub(crate) hours: Option<u32>,
+}
+
+/// What is missing before a draft can be published.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Gap {
+    /// The event has no title.
+    Title,
+    /// There is no date.
+    Date,
+    /// A date has passed.
+    Passed(Timestamp),
+    /// No venue is chosen.
+    Venue,
+    /// A category of the venue has no price.
+    Price(String),
+    /// The line would open after the sale of one of the dates has ended.
+    OpensLate,
+    /// The sale has ended already.
+    Ended,
+}
+
+impl Gap {
+    /// The field that it is about, as the API names it.
+    pub(crate) fn field(&self) -> String {
+        match self {
+            Self::Title => "event.title".to_owned(),
+            Self::Date | Self::Passed(_) => "startsAt".to_owned(),
+            Self::Venue => "venueId".to_owned(),
+            Self::Price(category) => format!("prices.{category}"),
+            Self::OpensLate => "sale.opensAt".to_owned(),
+            Self::Ended => "sale.closesAt".to_owned(),
+        }
+    }
+
+    pub(crate) fn detail(&self) -> String {
+        match self {
+            Self::Title => "the event needs a title".to_owned(),
+            Self::Date => "it needs a date".to_owned(),
+            Self::Passed(at) => format!("{} has passed", time_text(*at)),
+            Self::Venue => "it needs a venue".to_owned(),
+            Self::Price(_) => "every category needs a price".to_owned(),
+            Self::OpensLate => "the sale has ended by then".to_owned(),
+            Self::Ended => "this has passed".to_owned(),
+        }
+    }
+
+    pub(super) fn fault(&self) -> Fault {
+        match self {
+            Self::Price(category) => Fault::PriceMissing { category: category.clone() },
+            _ => Fault::DraftIncomplete { field: self.field(), reason: self.detail() },
+        }
+    }
+}
+
+impl Outline {
+    /// The time zone in which a draft is planned: that of its venue, once one is chosen.
+    pub(crate) fn zone_among<'a>(&'a self, venues: &'a [VenueDetails]) -> Option<&'a str> {
+        let venue = venues.iter().find(|venue| Some(venue.venue) == self.venue);
+        venue.and_then(|venue| venue.time_zone.as_deref()).or(self.zone.as_deref())
+    }
+
+    /// The settings of the sale of one date.
+    pub(super) fn sale_on(&self, date: Timestamp) -> Sale {
+        let first = self.dates.first().copied().unwrap_or(date);
+        let zone = time_zones::named(self.zone.as_deref());
+        // As long before or after the start as on the first date, by the clock of the venue: noon stays noon when the clocks
+        // change in between.
+        let moved = |closes_at| {
+            let [closes, first, date] = [closes_at, first, date].map(|at| time_zones::local(at, &zone));
+            time_zones::instant(closes?.checked_add(date?.duration_since(first?)).ok()?, &zone)
+        };
+        let closes_at =
+            self.sale.closes_at.and_then(|at| if date == first { Some(at) } else { moved(at) }).unwrap_or(date);
+        Sale { closes_at: Some(closes_at), ..self.sale.clone() }
+    }
+
+    /// Changes any part of the settings of its sale.
+    pub(crate) fn change_sale(&mut self, change: SaleChange) -> Result<(), Fault> {
+        if change.limit_by_address == Some(true) {
+            return Err(out_of_bounds(
+                "limitByAddress",
+                "a draft cannot have it: switch it on once the showtime is on sale",
+            ));
+        }
+        if let Some(hours) = change.accessible_opens_hours {
+            self.accessible = Some(AccessibleHours { hours });
+        }
+        let sale = change.patch(&self.sale)?.apply(&self.sale);
+        sale.validate()?;
+        self.sale = sale;
+        Ok(())
+    }
+
+    /// What is missing, in the order of the planner's steps.
+    pub(crate) fn gaps(&self, is_new_event: bool, layout: Option<&Layout>, now: Timestamp) -> Vec<Gap> {
+        let mut gaps = Vec::new();
+        gaps.extend((is_new_event && self.event.title.trim().is_empty()).then_some(Gap::Title));
+        gaps.extend(self.dates.is_empty().then_some(Gap::Date));
+        gaps.extend(self.dates.iter().filter(|date| **date <= now).map(|date| Gap::Passed(*date)));
+        match layout {
+            None => gaps.push(Gap::Venue),
+            Some(layout) => {
+                let names = layout.map.categories.iter().map(|category| &category.name);
+                gaps.extend(names.filter(|name| !self.prices.contains_key(*name)).cloned().map(Gap::Price));
+            }
+        }
+        let sales: Vec<Sale> = self.dates.iter().map(|&date| self.sale_on(date)).collect();
+        let opens_late = |sale: &Sale| sale.opens_at.max(sale.prequeue_at).is_some_and(|at| Some(at) >= sale.closes_at);
+        gaps.extend(sales.iter().any(opens_late).then_some(Gap::OpensLate));
+        // If the date itself has passed, the end of the sale is not mentioned as well.
+        let is_over = |(sale, date): (&Sale, &Timestamp)| *date > now && sale.closes_at <= Some(now);
+        gaps.extend(sales.iter().zip(&self.dates).any(is_over).then_some(Gap::Ended));
+        gaps
+    }
+
+    /// Sets the venue, and drops prices for categories that it does not have.
+    pub(crate) fn take_venue(&mut self, venue: VenueId, layout: &Layout) {
+        self.venue = Some(venue);
+        self.prices.retain(|name, _| layout.map.categories.iter().any(|category| category.name == *name));
+        if !self.has_pace {
+            // At this pace the venue sells out in half an hour, if everybody in line takes one seat.
+            let places = layout.map.areas.iter().map(|area| area.capacity).sum::<u32>();
+            let seats = u32::try_from(layout.map.seat_count()).unwrap_or(u32::MAX).saturating_add(places);
+            let admission = &mut self.sale.admission;
+            admission.rate_per_minute = (seats / 30).clamp(10, 2_000);
+            admission.active_max = admission.rate_per_minute * 3 / 2;
+        }
+    }
+}
+
+/// The default settings of a sale that is planned on the pages. They suit most venues.
+pub(crate) fn good_sale() -> Sale {
+    let sale = Sale::default();
+    Sale {
+        method: Method::Draw,
+        prevent_orphans: true,
+        hold_total_max: vestibule_engine::Millis(sale.hold_ttl.0 * 11),
+        ..sale
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const HOUR: u64 = 3_600_000;
+
+    #[test]
+    fn each_date_has_its_own_end() {
+        let (first, second) = (Timestamp(100 * HOUR), Timestamp(124 * HOUR));
+        let outline = |closes_at: Option<u64>| Outline {
+            dates: vec![first, second],
+            sale: Sale { closes_at: closes_at.map(Timestamp), ..Sale::default() },
+            ..Outline::default()
+        };
+        for (closes_at, wanted) in [(None, 124), (Some(98 * HOUR), 122), (Some(101 * HOUR), 125)] {
+            assert_eq!(outline(closes_at).sale_on(second).closes_at, Some(Timestamp(wanted * HOUR)));
+        }
+    }
+
+    #[test]
+    fn noon_stays_noon_when_summer_time_begins() {
+        let at = |text| vestibule_api::time::parse_time(text).unwrap();
+        let sale = Sale { closes_at: Some(at("2027-03-20T12:00:00+01:00")), ..Sale::default() };
+        let (dates, zone) = (vec![at("2027-03-21T19:30:00+01:00")], Some("Europe/Vienna".to_owned()));
+        let second = Outline { dates, zone, sale, ..Outline::default() }.sale_on(at("2027-03-28T19:30:00+02:00"));
+        assert_eq!(second.closes_at, Some(at("2027-03-27T12:00:00+01:00")));
+    }
+
+    #[test]
+    fn an_outline_of_an_older_program_is_read() {
+        assert_eq!(serde_json::from_str::<Outline>("{}").unwrap(), Outline::default());
+        let outline =
+            Outline { accessible: Some(AccessibleHours { hours: None }), sale: good_sale(), ..Outline::default() };
+        assert_eq!(serde_json::from_str::<Outline>(&serde_json::to_string(&outline).unwrap()).unwrap(), outline);
+    }
+}

@@ -1,0 +1,32 @@
+//! Who is who.
+//!
+//! | For | Modules |
+//! |---|---|
+//! | every request | `identify` |
+//! | buyers | `sessions`, `account`, `factors`, `logins` at other services, `entry` to a sale |
+//! | houses | `team`, `api_keys`, `oauth`, `audit`, `privacy` |
+//! | operators | `houses` |
+//!
+//! `steps` has what they share.
+
+mod account;
+mod api_keys;
+mod audit_log;
+mod entry_gate;
+mod second_factors;
+mod organisations;
+mod authentication;
+mod external_logins;
+mod oauth;
+mod privacy;
+mod sessions;
+mod account_store;
+mod team;
+
+pub(crate) use api_keys::{KeyId, NewKey};
+pub(crate) use entry_gate::Shown;
+pub(crate) use second_factors::{Assertion, Attestation, FactorName};
+pub(crate) use organisations::HouseRow;
+pub(crate) use privacy::{erasure_line, erasures_in};
+pub(crate) use sessions::{Arrival, Entered};
+pub(crate) use team::Invited;

@@ -1,0 +1,237 @@
+//! Second factors: authenticator apps, recovery codes and passkeys.
+
+use super::sessions::{Arrival, Entered};
+use super::account_store::{read_token, write_token};
+use crate::services::state::Desk;
+use crate::common::error::{Fault, out_of_bounds};
+use crate::common::idempotency::IdempotencyKey;
+use crate::tokens::Caller;
+use vestibule_engine::{
+    Account, AccountChange, Authenticator, Denial, Factor, Millis, Passkey, Proof, UserId, fingerprint,
+};
+use vestibule_notifications::links::{LETTERS, digit};
+use vestibule_auth::{totp, passkey};
+
+/// How long a page may wait for its passkey.
+const CHALLENGE_LIFE: Millis = Millis::from_secs(10 * 60);
+const RECOVERY_CODES: usize = 10;
+/// 80 bits.
+const RECOVERY_LEN: usize = 16;
+
+/// What a browser answers when it has made a passkey, in base64url.
+pub(crate) struct Attestation<'a> {
+    pub(crate) challenge: &'a str,
+    pub(crate) client_data: &'a str,
+    pub(crate) attestation: &'a str,
+}
+
+/// The same when it has used one.
+pub(crate) struct Assertion<'a> {
+    pub(crate) challenge: &'a str,
+    pub(crate) id: &'a str,
+    pub(crate) client_data: &'a str,
+    pub(crate) authenticator_data: &'a str,
+    pub(crate) signature: &'a str,
+    pub(crate) user: &'a str,
+}
+
+/// A factor of an account.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum FactorName {
+    Authenticator,
+    Passkey(u128),
+}
+
+/// Letters to be typed, in groups of four.
+pub(super) fn letters_of(bits: u128, len: usize) -> String {
+    let letter = |at: usize| {
+        (at > 0 && at.is_multiple_of(4))
+            .then_some('-')
+            .into_iter()
+            .chain([char::from(LETTERS[(bits >> (5 * at)) as usize % 32])])
+    };
+    (0..len).flat_map(letter).collect()
+}
+
+/// How a typed code is stored: the same whatever its case, dashes and spaces, and with O for 0.
+pub(super) fn typed_code(salt: &[u8], typed: &str) -> u128 {
+    let plain = |letter: char| {
+        digit(letter).map_or(letter.to_ascii_uppercase(), |digit| char::from(LETTERS[usize::from(digit)]))
+    };
+    let letters: String = typed.chars().filter(|letter| *letter != '-' && !letter.is_whitespace()).map(plain).collect();
+    fingerprint(&[salt, letters.as_bytes()])
+}
+
+impl Desk {
+    /// The factor that a typed code would be. It counts as a try.
+    pub(super) async fn read_code(&self, user: UserId, account: &Account, typed: &str) -> Result<Factor, Fault> {
+        self.change_account(user, AccountChange::TryCode).await?;
+        let step =
+            account.authenticator.as_ref().and_then(|it| totp::step_of(&it.secret, typed, self.tokens.now_secs()));
+        Ok(step.map_or_else(|| Factor::Recovery(typed_code(&user.0.to_be_bytes(), typed)), Factor::Code))
+    }
+
+    /// Renews the proof of the caller's session, or completes it: by a code if the account has a second factor, and else by its
+    /// password.
+    pub(crate) async fn prove(&self, caller: Caller, typed: &str) -> Result<(), Fault> {
+        let (user, account) = self.proving_account(caller).await?;
+        let factor = match account.has_factor() {
+            true => Some(self.read_code(user, &account, typed).await?),
+            false => self.check_own_password(&account, typed).await.map(|()| None)?,
+        };
+        self.note_proof(caller, &account, factor).await
+    }
+
+    /// The same by a passkey.
+    pub(crate) async fn prove_by_passkey(&self, caller: Caller, answer: &Assertion<'_>) -> Result<(), Fault> {
+        let (_, account) = self.proving_account(caller).await?;
+        let factor = self.read_passkey(&account, Some(caller), answer).await?;
+        self.note_proof(caller, &account, Some(factor)).await
+    }
+
+    /// The account of a session that may still wait for its code.
+    pub(crate) async fn proving_account(&self, caller: Caller) -> Result<(UserId, Box<Account>), Fault> {
+        let (user, id) = caller.session()?;
+        let account = self.read_account(user).await?.filter(|account| account.session(id, self.clock.now()).is_some());
+        Ok((user, account.ok_or(Denial::SessionOver)?))
+    }
+
+    async fn note_proof(&self, caller: Caller, account: &Account, factor: Option<Factor>) -> Result<(), Fault> {
+        let (user, id) = caller.session()?;
+        self.change_account(user, AccountChange::Prove(id, factor)).await?;
+        self.people.sessions.forget(&(user, id));
+        self.gather(user, account).await;
+        Ok(())
+    }
+
+    /// A secret for an authenticator app, as apps take it. Nothing is stored yet.
+    pub(crate) fn authenticator_secret(&self) -> String {
+        let bytes = [self.ids.draw().to_be_bytes(), self.ids.draw().to_be_bytes()];
+        totp::write_secret(&std::array::from_fn(|at| bytes[at / 16][at % 16]))
+    }
+
+    /// Sets the caller's authenticator, which has made this code. Gives recovery codes if it is their first factor.
+    pub(crate) async fn set_authenticator(
+        &self,
+        caller: Caller,
+        secret: &str,
+        typed: &str,
+        key: &IdempotencyKey,
+    ) -> Result<Vec<String>, Fault> {
+        let (user, session, account) = self.fresh_account(caller).await?;
+        let secret =
+            totp::read_secret(secret).ok_or_else(|| out_of_bounds("secret", "it is not 20 bytes in base 32"))?;
+        let step = totp::step_of(&secret, typed, self.tokens.now_secs());
+        let step = step.ok_or_else(|| out_of_bounds("code", "it is not what the app shows now"))?;
+        self.change_account(user, AccountChange::SetAuthenticator(Some(Authenticator { secret, step }), session))
+            .await?;
+        self.first_recovery(caller, &account, key).await
+    }
+
+    /// A challenge for a passkey, in base64url: for this session, or for signing in.
+    pub(crate) async fn passkey_challenge(&self, caller: Option<Caller>) -> Result<String, Fault> {
+        let session = caller.and_then(|caller| caller.session().ok());
+        self.tokens.seal("passkey", (session, self.ids.draw()), CHALLENGE_LIFE).await
+    }
+
+    /// What a passkey knows its account by, in base64url.
+    pub(crate) fn passkey_user(user: UserId) -> String {
+        write_token(&[user.0])
+    }
+
+    async fn check_challenge(&self, caller: Option<Caller>, challenge: &str) -> Result<(), Fault> {
+        let (session, _): (Option<(UserId, u64)>, u128) = self.tokens.open("passkey", challenge).await?;
+        if session == caller.and_then(|caller| caller.session().ok()) { Ok(()) } else { Err(Fault::SignInOver) }
+    }
+
+    /// Adds a passkey to the caller's account. Gives recovery codes if it is their first factor.
+    pub(crate) async fn add_passkey(
+        &self,
+        caller: Caller,
+        answer: &Attestation<'_>,
+        device: String,
+        key: &IdempotencyKey,
+    ) -> Result<Vec<String>, Fault> {
+        let (user, session, account) = self.fresh_account(caller).await?;
+        self.check_challenge(Some(caller), answer.challenge).await?;
+        let made = passkey::Asked { origin: &self.site().origin, challenge: answer.challenge }
+            .made(answer.client_data, answer.attestation);
+        let passkey::Made { id, key: public, count } = made.ok_or(Denial::Credentials)?;
+        let passkey = Passkey { id: fingerprint(&[&id]), key: public, count, device, added_at: self.clock.now() };
+        self.change_account(user, AccountChange::AddPasskey(passkey, session)).await?;
+        self.first_recovery(caller, &account, key).await
+    }
+
+    async fn read_passkey(
+        &self,
+        account: &Account,
+        caller: Option<Caller>,
+        answer: &Assertion<'_>,
+    ) -> Result<Factor, Fault> {
+        self.check_challenge(caller, answer.challenge).await?;
+        let id = fingerprint(&[&passkey::decode(answer.id).unwrap_or_default()]);
+        let stored = account.passkeys.iter().find(|passkey| passkey.id == id).ok_or(Denial::Credentials)?;
+        let asked = passkey::Asked { origin: &self.site().origin, challenge: answer.challenge };
+        let count = asked.signed(&stored.key, answer.client_data, answer.authenticator_data, answer.signature);
+        Ok(Factor::Passkey(id, count.ok_or(Denial::Credentials)?))
+    }
+
+    /// Signs in with a passkey. One challenge makes one session, however often its answer is sent.
+    pub(crate) async fn log_in_by_passkey(&self, answer: &Assertion<'_>, arrival: Arrival) -> Result<Entered, Fault> {
+        let [user] = read_token(answer.user).ok_or(Denial::Credentials)?.map(UserId);
+        let account = self.read_account(user).await?.ok_or(Denial::Credentials)?;
+        let factor = self.read_passkey(&account, None, answer).await?;
+        let arrival = Arrival { key: IdempotencyKey::new(Some("passkey".to_owned())), ..arrival };
+        let entered = self.open_session(user, (Proof::Passkey, Some(factor)), answer.challenge, &arrival).await?;
+        self.forget_tries(&account).await;
+        Ok(entered)
+    }
+
+    /// Removes a factor of the caller.
+    pub(crate) async fn remove_factor(&self, caller: Caller, factor: FactorName) -> Result<(), Fault> {
+        let (user, session, account) = self.fresh_account(caller).await?;
+        let change = match factor {
+            FactorName::Authenticator => AccountChange::SetAuthenticator(None, session),
+            FactorName::Passkey(id) => AccountChange::RemovePasskey(id),
+        };
+        self.change_account(user, change).await?;
+        self.forget_sessions(user, &account);
+        Ok(())
+    }
+
+    async fn first_recovery(
+        &self,
+        caller: Caller,
+        before: &Account,
+        key: &IdempotencyKey,
+    ) -> Result<Vec<String>, Fault> {
+        let (user, _) = caller.session()?;
+        self.forget_sessions(user, before);
+        let codes = self.recovery_codes(user, key).await?;
+        // A retry shows the same codes again.
+        let is_retry =
+            codes.first().is_some_and(|code| before.recovery.contains(&typed_code(&user.0.to_be_bytes(), code)));
+        if before.recovery.is_empty() || is_retry { self.store_recovery(user, codes).await } else { Ok(Vec::new()) }
+    }
+
+    /// Replaces the caller's recovery codes. Each works once in place of a second factor.
+    pub(crate) async fn renew_recovery(&self, caller: Caller, key: &IdempotencyKey) -> Result<Vec<String>, Fault> {
+        let (user, _, account) = self.fresh_account(caller).await?;
+        if !account.has_factor() {
+            return Err(Fault::SecondFactor);
+        }
+        self.store_recovery(user, self.recovery_codes(user, key).await?).await
+    }
+
+    async fn recovery_codes(&self, user: UserId, key: &IdempotencyKey) -> Result<Vec<String>, Fault> {
+        let [seed, _] = self.secrets(key, &[b"recovery", &user.0.to_be_bytes()]).await?;
+        Ok((0..RECOVERY_CODES)
+            .map(|at| letters_of(fingerprint(&[&seed.to_be_bytes(), &[at as u8]]), RECOVERY_LEN))
+            .collect())
+    }
+
+    async fn store_recovery(&self, user: UserId, codes: Vec<String>) -> Result<Vec<String>, Fault> {
+        let stored = codes.iter().map(|code| typed_code(&user.0.to_be_bytes(), code)).collect();
+        self.change_account(user, AccountChange::SetRecovery(stored)).await.map(|_| codes)
+    }
+}

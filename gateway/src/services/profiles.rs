@@ -1,0 +1,252 @@
+//! What buyers are told besides names, dates and prices: facts and the picture of an event, the way to its venue, and who
+//! sells.
+
+use super::write_result::{Conclude, Done};
+use super::events::OwnEvent;
+use super::state::Desk;
+use super::venues::time_zone;
+use crate::common::error::{Fault, out_of_bounds};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation::{self, check_line, check_lines, check_name};
+use crate::cache::{PictureName, Shown};
+use crate::tokens::Caller;
+use bytes::Bytes;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    ChangeProfile, DescribeVenue, DirectoryCommand, EventId, GroupId, OrganisationId, PROFILE_TEXT_LEN_MAX, Picture,
+    Profile, ProfileOf, PutPicture, ShardCommand, UpdateVenue, UserId, VenueId,
+};
+use vestibule_payments::bank::payee;
+
+/// The name under which the profile of an event has its [`PictureName`].
+pub(crate) const PICTURE: &str = "picture";
+
+/// What a text of a profile has to be.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum Kind {
+    /// A whole number up to this.
+    Number(u32),
+    Line,
+    Lines,
+    Email,
+    Phone,
+    /// An address on the web.
+    Link,
+    /// The name of a bank account's holder.
+    Holder,
+    Iban,
+    Bic,
+}
+
+/// The texts of each kind of profile, by the names that they have in the API and in forms.
+pub(crate) const OF_EVENT: &[(&str, Kind)] = &[
+    ("lengthMinutes", Kind::Number(10_080)),
+    ("intervalMinutes", Kind::Number(600)),
+    ("doorsMinutes", Kind::Number(1_440)),
+    ("ageMin", Kind::Number(99)),
+    ("pictureText", Kind::Line),
+];
+pub(crate) const OF_VENUE: &[(&str, Kind)] = &[("address", Kind::Line), ("access", Kind::Lines)];
+pub(crate) const OF_SELLER: &[(&str, Kind)] = &[
+    ("email", Kind::Email),
+    ("phone", Kind::Phone),
+    ("returns", Kind::Line),
+    ("termsUrl", Kind::Link),
+    ("imprintUrl", Kind::Link),
+    ("privacyUrl", Kind::Link),
+    ("accessibilityUrl", Kind::Link),
+];
+
+/// The bank account of a seller, which only buyers who pay by transfer see.
+pub(crate) const OF_BANK: &[(&str, Kind)] =
+    &[("accountHolder", Kind::Holder), ("iban", Kind::Iban), ("bic", Kind::Bic)];
+
+impl Kind {
+    /// The text as it is stored. An empty one removes what was there.
+    pub(crate) fn checked(self, name: &str, text: &str) -> Result<String, Fault> {
+        let (text, refuse) = (text.trim(), |reason: &str| Err(out_of_bounds(name, reason)));
+        if text.chars().count() > PROFILE_TEXT_LEN_MAX {
+            return refuse("it has more than 1,000 characters");
+        }
+        match self {
+            _ if text.is_empty() => {}
+            Self::Number(max) if text.parse::<u32>().is_ok_and(|number| number <= max) => {}
+            Self::Number(max) => return refuse(&format!("it is no whole number from 0 to {max}")),
+            Self::Line => check_line(name, text)?,
+            Self::Lines => check_lines(name, text)?,
+            Self::Email => return validation::address(text),
+            Self::Holder if text.chars().count() > payee::HOLDER_LEN_MAX => {
+                return refuse("it has more than 70 characters");
+            }
+            Self::Holder => check_line(name, text)?,
+            Self::Iban => return payee::iban(text).map_or_else(|| refuse("it is no IBAN, or has a wrong digit"), Ok),
+            Self::Bic => return payee::bic(text).map_or_else(|| refuse("it is no BIC"), Ok),
+            Self::Phone if is_phone(text) => {}
+            Self::Phone => return refuse("it is no telephone number"),
+            Self::Link if is_link(text) => {}
+            Self::Link => return refuse("it is no address that begins with https:// or http://"),
+        }
+        Ok(text.to_owned())
+    }
+}
+
+fn is_phone(text: &str) -> bool {
+    let is_part = |letter: char| letter.is_ascii_digit() || " +-/().".contains(letter);
+    text.chars().all(is_part) && (3..=20).contains(&text.chars().filter(char::is_ascii_digit).count())
+}
+
+fn is_link(text: &str) -> bool {
+    let rest = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://"));
+    let has_host = rest.is_some_and(|rest| rest.starts_with(char::is_alphanumeric));
+    has_host && !text.contains(|letter: char| letter.is_whitespace() || letter.is_control())
+}
+
+/// Those of the texts that a kind of profile has, checked.
+fn checked(kinds: &[(&str, Kind)], texts: &Profile) -> Result<Profile, Fault> {
+    let given = kinds.iter().filter_map(|&(name, kind)| Some((name, kind, texts.get(name)?)));
+    given.map(|(name, kind, text)| Ok((name.to_owned(), kind.checked(name, text)?))).collect()
+}
+
+/// Any part of a venue but its seats. What is `None` or not named stays as it is.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct VenueChange {
+    pub(crate) name: Option<String>,
+    pub(crate) city: Option<String>,
+    pub(crate) time_zone: Option<String>,
+    pub(crate) texts: Profile,
+}
+
+impl Desk {
+    /// Changes facts of an event.
+    pub(crate) async fn change_facts(
+        &self,
+        event: OwnEvent,
+        key: &IdempotencyKey,
+        texts: &Profile,
+    ) -> Result<Done<()>, Fault> {
+        self.change_profile(event.by, key, ProfileOf::Event(event.id), checked(OF_EVENT, texts)?).await
+    }
+
+    /// Changes what buyers read of a house: how to reach it, its terms, and its bank account.
+    pub(crate) async fn change_seller(
+        &self,
+        caller: Caller,
+        house: OrganisationId,
+        key: &IdempotencyKey,
+        texts: &Profile,
+    ) -> Result<Done<()>, Fault> {
+        let organiser = caller.organiser()?;
+        organiser.must_own(house)?;
+        let texts = checked(&[OF_SELLER, OF_BANK].concat(), texts)?;
+        // This says where buyers send their money.
+        if OF_BANK.iter().any(|(name, _)| texts.contains_key(*name)) {
+            caller.may(vestibule_api::rights::Scope::Money)?;
+            if caller.session().is_ok() {
+                self.fresh_account(caller).await?;
+            }
+        }
+        self.change_profile(organiser.user, key, ProfileOf::Organisation(house), texts).await
+    }
+
+    /// Changes a venue. It takes up to three commands, and repeating the call finishes them all.
+    pub(crate) async fn change_venue(
+        &self,
+        caller: Caller,
+        venue: VenueId,
+        key: &IdempotencyKey,
+        VenueChange { name, city, time_zone: zone, texts }: VenueChange,
+    ) -> Result<Done<()>, Fault> {
+        let organiser = caller.organiser()?;
+        check_name("name", name.as_deref().unwrap_or_default())?;
+        check_line("city", city.as_deref().unwrap_or_default())?;
+        let (by, zone, texts) =
+            (organiser.user, zone.as_deref().map(time_zone).transpose()?, checked(OF_VENUE, &texts)?);
+        organiser.must_own(self.mirror.layout(venue).await?.organisation)?;
+
+        let update = UpdateVenue { by, venue, expected_version: None, name, city, country: None, map: None };
+        let mut done = self.tell_directory(by, key, DirectoryCommand::UpdateVenue(update)).await?;
+        if let Some(time_zone) = zone {
+            let describe = DirectoryCommand::DescribeVenue(DescribeVenue { by, venue, time_zone });
+            done.index = self.tell_directory(by, &key.step("time zone"), describe).await?.index;
+        }
+        self.mirror.forget_venue(venue);
+        if !texts.is_empty() {
+            done.index = self.change_profile(by, &key.step("profile"), ProfileOf::Venue(venue), texts).await?.index;
+        }
+        Ok(done)
+    }
+
+    /// Gives an event the picture in this file, or with `None` takes its picture away. The picture goes to a shard, and its
+    /// name to the directory. Repeating the call finishes both.
+    pub(crate) async fn put_picture(
+        &self,
+        event: OwnEvent,
+        key: &IdempotencyKey,
+        file: Option<Bytes>,
+    ) -> Result<Done<()>, Fault> {
+        let picture = match file {
+            Some(file) => {
+                let made =
+                    self.file_work.run(move || vestibule_picture::prepare(&file)).await?.map_err(Fault::NoPicture)?;
+                Some(Picture { small: made.small, large: made.large })
+            }
+            None => None,
+        };
+        let before = self.picture_name(event.id).await?;
+        // All pictures of a house lie in one group, which keeps its quota. When the cluster gets more groups, that may be another:
+        // one that is replaced stays where it was.
+        let of_house = self.group_of_house(event.house).await?;
+        let group = before.map_or(of_house, |name| name.group);
+        let name = picture.as_ref().map(|picture| PictureName::of(group, picture).to_string());
+        self.store_picture(event, group, key, picture).await?;
+        let texts = Profile::from([(PICTURE.to_owned(), name.unwrap_or_default())]);
+        self.change_profile(event.by, &key.step("name"), ProfileOf::Event(event.id), texts).await
+    }
+
+    /// The name of an event's picture, as of now.
+    pub(super) async fn picture_name(&self, event: EventId) -> Result<Option<PictureName>, Fault> {
+        let profiles = self.cluster.profiles(vec![ProfileOf::Event(event)], Consistency::Linearizable).await?;
+        Ok(profiles.values().find_map(|profile| PictureName::parse(profile.get(PICTURE)?)))
+    }
+
+    pub(super) async fn store_picture(
+        &self,
+        event: OwnEvent,
+        group: GroupId,
+        key: &IdempotencyKey,
+        picture: Option<Picture>,
+    ) -> Result<(), Fault> {
+        let command = ShardCommand::PutPicture(PutPicture { organisation: event.house, event: event.id, picture });
+        self.cluster.shard(group, key.request(&*self.ids, event.by), command).await?.outcome()?;
+        Ok(())
+    }
+
+    /// The picture of an event, if it has one.
+    pub(crate) async fn see_picture(&self, id: EventId) -> Result<Option<Shown>, Fault> {
+        let bill = self.on_the_bill(id).await?;
+        let Some(name) = bill.text(ProfileOf::Event(id), PICTURE).and_then(PictureName::parse) else { return Ok(None) };
+        self.pictures.get(&self.cluster, bill.event.organisation, (id, name)).await
+    }
+
+    async fn change_profile(
+        &self,
+        by: UserId,
+        key: &IdempotencyKey,
+        of: ProfileOf,
+        texts: Profile,
+    ) -> Result<Done<()>, Fault> {
+        self.tell_directory(by, key, DirectoryCommand::ChangeProfile(ChangeProfile { by, of, texts })).await
+    }
+
+    /// Sends a command that changes what pages say of some events.
+    async fn tell_directory(
+        &self,
+        by: UserId,
+        key: &IdempotencyKey,
+        command: DirectoryCommand,
+    ) -> Result<Done<()>, Fault> {
+        let done = self.cluster.directory(key.request(&*self.ids, by), command).await?.done(None, |_| Ok(()))?;
+        self.playbill.forget_all();
+        Ok(done)
+    }
+}

@@ -1,0 +1,84 @@
+//! The settings of a sale, and changes of them.
+
+use super::accessible_seats::check_opens_hours;
+use super::write_result::Done;
+use super::state::Desk;
+use crate::drand::with_round;
+use crate::common::error::{Fault, out_of_bounds};
+use crate::common::idempotency::IdempotencyKey;
+use crate::cache::{Showtime, Status};
+use crate::tokens::Caller;
+use vestibule_api::bodies::sale::{RoundInput, SaleInput};
+use vestibule_engine::{Sale, SalePatch, ShowtimeId};
+
+/// Any part of the settings of a sale. What is `None` stays as it is.
+#[derive(Debug, Default)]
+pub(crate) struct SaleChange {
+    /// All but what follows.
+    pub(crate) settings: SalePatch,
+    /// The public randomness of the draw; `Some(None)` takes it away.
+    pub(crate) round: Option<Option<RoundInput>>,
+    /// See [`accessible`](super::accessible). `Some(None)`: anybody may take those seats.
+    pub(crate) accessible_opens_hours: Option<Option<u32>>,
+    /// See [`addresses`](super::addresses).
+    pub(crate) limit_by_address: Option<bool>,
+}
+
+/// All settings of a sale.
+pub(crate) struct Settings {
+    pub(crate) sale: Sale,
+    pub(crate) accessible_opens_hours: Option<u32>,
+    pub(crate) limit_by_address: bool,
+}
+
+impl From<SaleInput> for SaleChange {
+    fn from(input: SaleInput) -> Self {
+        let settings = input.settings();
+        let SaleInput { beacon: round, accessible_opens_hours, limit_by_address, .. } = input;
+        Self { settings, round, accessible_opens_hours, limit_by_address }
+    }
+}
+
+impl SaleChange {
+    /// Refuses what the engine would refuse only after other parts of the change were made.
+    pub(crate) fn check(&self) -> Result<(), Fault> {
+        check_opens_hours(self.accessible_opens_hours)
+    }
+
+    /// The change of the settings that the engine stores together.
+    pub(crate) fn patch(self, before: &Sale) -> Result<SalePatch, Fault> {
+        if self.settings.waitlist == Some(true) && !before.waitlist {
+            return Err(out_of_bounds("waitlist", "nobody can join one yet"));
+        }
+        with_round(self.settings, self.round, before)
+    }
+}
+
+impl Desk {
+    /// The settings of a sale with this status.
+    pub(crate) async fn see_settings(&self, showtime: &Showtime, status: &Status) -> Result<Settings, Fault> {
+        Ok(Settings {
+            sale: status.view.sale.clone(),
+            accessible_opens_hours: self.accessible_hours(showtime).await?,
+            limit_by_address: self.limits_by_address(showtime.id()).await?,
+        })
+    }
+
+    /// Changes any part of the settings of a sale.
+    pub(crate) async fn change_settings(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        key: &IdempotencyKey,
+        change: SaleChange,
+    ) -> Result<Done<Settings>, Fault> {
+        change.check()?;
+        let (_, showtime) = self.own_showtime(caller, id).await?;
+        let (hours, by_address) = (change.accessible_opens_hours, change.limit_by_address);
+        let patch = change.patch(&showtime.status_now().await?.view.sale)?;
+        let done = self.change_sale(caller, id, key, patch).await?;
+        let accessible_opens_hours = self.change_accessible(caller, id, key, hours).await?;
+        let limit_by_address = self.change_limit_by_address(caller, id, key, by_address).await?;
+        Ok(done.map(|sale| Settings { sale: *sale, accessible_opens_hours, limit_by_address }))
+    }
+}

@@ -1,0 +1,236 @@
+//! What a showtime has sold, and who comes.
+
+use super::last_names::last_name;
+use super::seat_notation::write_places;
+use super::state::Desk;
+use crate::common::error::{Fault, no_such_showtime};
+use crate::common::spreadsheet::{Cell, Table, headers};
+use crate::cache::{Layout, OnTheBill, Showtime};
+use crate::tokens::Caller;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+use jiff::{Span, Timestamp as Instant};
+use std::sync::Arc;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    BoughtView, Calls, Money, OrderFilter, OrderId, OrderState, Places, SEAT_WHEELCHAIR, SalesView, ShardAnswer,
+    ShardQuery, ShowtimeId, Timestamp, plain,
+};
+use vestibule_web::Language;
+
+/// The days that are listed, up to today. Earlier sales count for the first of them.
+const DAYS_MAX: i64 = 400;
+/// The most orders on a guest list.
+const GUESTS_MAX: usize = 50_000;
+/// The most queries for one guest list: each looks through a bounded number of orders.
+const QUESTIONS_MAX: usize = 500;
+/// The most orders in one answer.
+const PAGE_LEN: u32 = 1_000;
+
+/// What was sold of one category, on one day and through one channel, without refunded places.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Sold {
+    /// In the time zone of the venue.
+    pub(crate) day: Date,
+    pub(crate) channel: Option<String>,
+    /// The index of the category in the layout.
+    pub(crate) category: usize,
+    pub(crate) quantity: u64,
+    /// At the prices of the showtime.
+    pub(crate) revenue: Money,
+}
+
+/// Refunds, paid or due, for orders of one day and one channel.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Returned {
+    /// In the time zone of the venue.
+    pub(crate) day: Date,
+    pub(crate) channel: Option<String>,
+    pub(crate) amount: Money,
+}
+
+/// What a showtime has sold.
+pub(crate) struct Sales {
+    pub(crate) showtime: Arc<Showtime>,
+    /// By day, then by channel, then by category.
+    pub(crate) sold: Vec<Sold>,
+    /// By day, then by channel.
+    pub(crate) returned: Vec<Returned>,
+}
+
+/// Somebody who comes.
+#[derive(Debug, Clone)]
+pub(crate) struct Guest {
+    pub(crate) order: OrderId,
+    pub(crate) name: Option<String>,
+    pub(crate) email: String,
+    pub(crate) places: Places,
+}
+
+/// The guests of a showtime, by last name; those without a name by address.
+pub(crate) struct Guests {
+    pub(crate) showtime: Arc<Showtime>,
+    pub(crate) bill: Option<Arc<OnTheBill>>,
+    pub(crate) list: Vec<Guest>,
+    /// Whether the list is complete: its length is limited.
+    pub(crate) is_whole: bool,
+}
+
+impl Desk {
+    /// Sales by day, channel and category.
+    pub(crate) async fn see_sales(&self, caller: Caller, id: ShowtimeId) -> Result<Sales, Fault> {
+        let (_, showtime) = self.own_showtime(caller, id).await?;
+        let bill = self.on_the_bill(showtime.info.event).await.ok();
+        let zone = crate::common::time_zones::named(bill.as_ref().and_then(|bill| bill.zone(showtime.info.venue)));
+        let days = days_until(self.clock.now(), &zone)?;
+        let (found, worth) = self.takings(&showtime, days.iter().map(|(_, at)| *at).collect()).await?;
+        let sold = found.sold.into_iter().zip(worth).filter_map(|(sold, revenue)| {
+            let (day, category) = (days.get(sold.day as usize)?.0, usize::from(sold.category.0));
+            Some(Sold { day, channel: sold.channel, category, quantity: sold.quantity, revenue })
+        });
+        let returned = found.returned.into_iter().filter_map(|back| {
+            Some(Returned { day: days.get(back.day as usize)?.0, channel: back.channel, amount: back.amount })
+        });
+        Ok(Sales { sold: sold.collect(), returned: returned.collect(), showtime })
+    }
+
+    /// The sales, and what each line of what is sold is worth.
+    async fn takings(&self, showtime: &Showtime, begins: Vec<Timestamp>) -> Result<(SalesView, Vec<Money>), Fault> {
+        if let Some(takings) = self.cluster.takings(showtime.id(), begins.clone()).await? {
+            return Ok(takings);
+        }
+        // The cluster is being upgraded, so no price has changed yet.
+        let (sales, particulars) = (self.cluster.sales(showtime.id(), begins).await?, showtime.particulars());
+        let worth = sales.sold.iter().map(|sold| {
+            let price = particulars.prices.get(usize::from(sold.category.0)).map_or(0, |price| price.amount);
+            let amount = price.saturating_mul(i64::try_from(sold.quantity).unwrap_or(i64::MAX));
+            Money { amount, currency: showtime.info.currency }
+        });
+        let worth = worth.collect();
+        Ok((sales, worth))
+    }
+
+    /// What a showtime of the caller's house has sold, in spans that begin at these times.
+    pub(crate) async fn sold_since(&self, showtime: &Showtime, begins: Vec<Timestamp>) -> Result<SalesView, Fault> {
+        Ok(self.cluster.sales(showtime.id(), begins).await?)
+    }
+
+    /// How many tickets of a showtime were called, by time. `None` while the cluster is being upgraded.
+    pub(crate) async fn see_calls(&self, id: ShowtimeId) -> Result<Option<Calls>, Fault> {
+        Ok(self.cluster.calls(id).await?)
+    }
+
+    /// The state of every seat, as one byte each: see [`SeatsView`](vestibule_engine::SeatsView).
+    pub(crate) async fn see_states(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<u8>, Fault> {
+        self.own_showtime(caller, id).await?;
+        match self.cluster.ask_shard(id.group(), &ShardQuery::Seats(id), Consistency::Linearizable).await? {
+            (ShardAnswer::Seats(Some(seats)), _) => Ok(seats.states),
+            _ => Err(no_such_showtime()),
+        }
+    }
+
+    /// The guests, with their places.
+    pub(crate) async fn see_guests(&self, caller: Caller, id: ShowtimeId) -> Result<Guests, Fault> {
+        let (_, showtime) = self.own_showtime(caller, id).await?;
+        let bill = self.on_the_bill(showtime.info.event).await.ok();
+        let mut filter = OrderFilter {
+            organisation: showtime.info.organisation,
+            showtime: Some(id),
+            state: Some(OrderState::Completed),
+            limit: PAGE_LEN,
+            ..OrderFilter::default()
+        };
+        let (mut list, mut is_whole) = (Vec::new(), false);
+        for _ in 0..QUESTIONS_MAX {
+            let (orders, next) = self.cluster.orders(id.group(), filter.clone()).await?;
+            list.extend(orders.into_iter().map(|BoughtView { order, name, .. }| Guest {
+                order: order.order,
+                name,
+                email: order.email,
+                places: order.places,
+            }));
+            is_whole = next.is_none() && list.len() <= GUESTS_MAX;
+            if next.is_none() || list.len() >= GUESTS_MAX {
+                break;
+            }
+            filter.before = next;
+        }
+        list.truncate(GUESTS_MAX);
+        // Sorted outside the async workers: a long list would hold up other requests.
+        let list = self.file_work.run(move || {
+            list.sort_by_cached_key(|guest| {
+                let name = guest.name.as_deref();
+                let last = name.and_then(|name| name.get(last_name(name))).unwrap_or(&guest.email);
+                (plain(last), plain(name.unwrap_or_default()), guest.order)
+            });
+            list
+        });
+        let list = list.await?;
+        Ok(Guests { showtime, bill, list, is_whole })
+    }
+}
+
+/// The last days up to now, and when each begins.
+fn days_until(now: Timestamp, zone: &TimeZone) -> Result<Vec<(Date, Timestamp)>, Fault> {
+    let now = Instant::from_millisecond(i64::try_from(now.0).unwrap_or(i64::MAX)).map_err(Fault::internal)?;
+    let today = now.to_zoned_datetime(zone.clone()).date();
+    let day = |back: i64| {
+        let date = today.checked_sub(Span::new().days(back))?;
+        let begins = date.to_zoned_datetime(zone.clone())?.timestamp().as_millisecond();
+        Ok::<_, jiff::Error>((date, Timestamp(u64::try_from(begins).unwrap_or_default())))
+    };
+    (0..DAYS_MAX).rev().map(day).collect::<Result<_, _>>().map_err(Fault::internal)
+}
+
+impl Guests {
+    /// As a table for a file, one line for each order.
+    pub(crate) fn table(&self, language: Language) -> Table {
+        let wheelchairs = wheelchair_spaces(&self.showtime.layout);
+        let rows = self.list.iter().map(|guest| {
+            let places = write_places(&guest.places, &self.showtime.layout);
+            vec![
+                Cell::Text(guest.name.clone().unwrap_or_default()),
+                Cell::Text(guest.email.clone()),
+                Cell::Text(places.join("; ")),
+                Cell::Number(quantity(&guest.places).into()),
+                Cell::Text(guest.order.to_string()),
+                Cell::Text(
+                    guest.name.as_deref().and_then(|name| name.get(last_name(name))).unwrap_or_default().to_owned(),
+                ),
+                Cell::Number(wheelchairs(&guest.places).into()),
+            ]
+        });
+        let heads = headers("guests", "name email seats people order last-name wheelchair-spaces", language);
+        Table { heads, rows: rows.collect(), language }
+    }
+}
+
+/// Counts the wheelchair spaces among places of this layout.
+pub(crate) fn wheelchair_spaces(layout: &Layout) -> impl Fn(&Places) -> u32 + use<> {
+    let spaces: Vec<bool> = layout.map.seats().map(|seat| seat.flags & SEAT_WHEELCHAIR != 0).collect();
+    move |places| places.seats.iter().map(|seat| u32::from(spaces.get(seat.0 as usize) == Some(&true))).sum()
+}
+
+/// The number of seats and places.
+pub(crate) fn quantity(places: &Places) -> u32 {
+    let areas = places.areas.iter().map(|&(_, quantity)| quantity).fold(0, u32::saturating_add);
+    areas.saturating_add(u32::try_from(places.seats.len()).unwrap_or(u32::MAX))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn days_are_those_of_the_venue() {
+        // In Dublin, 28 March 2027 has 23 hours, and 31 October has 25.
+        let zone = TimeZone::get("Europe/Dublin").expect("a zone");
+        let days = days_until(Timestamp(1_825_459_200_000), &zone).unwrap_or_default();
+        let (today, begins) = days[DAYS_MAX as usize - 1];
+        assert_eq!((days.len() as i64, today.to_string()), (DAYS_MAX, "2027-11-06".to_owned()));
+        assert_eq!(begins.0, 1_825_459_200_000);
+        let lens: Vec<u64> =
+            days.windows(2).map(|pair| (pair[1].1.0 - pair[0].1.0) / 3_600_000).filter(|&len| len != 24).collect();
+        assert_eq!(lens, [25, 23, 25]);
+    }
+}

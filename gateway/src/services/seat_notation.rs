@@ -1,0 +1,294 @@
+//! Seats as people write and say them: `Stalls H 7–9, 12`.
+
+use crate::common::error::Fault;
+use crate::cache::Layout;
+use std::collections::{BTreeMap, BTreeSet};
+use vestibule_engine::{Places, RowSpan, SeatId, SeatRow, Section};
+
+/// The most lines in one text.
+const LINES_MAX: usize = 2_000;
+/// The most seats that all lines may name, counting repetitions: five times the largest venue.
+const SEATS_NAMED_MAX: usize = 1_000_000;
+
+/// The seats that a text names. Each line names a part of the venue: `Stalls`, `Stalls H`, `Stalls H–K`, `Stalls H 7–9,
+/// 12`, or a seat as the API calls it, `Stalls-H-7`.
+pub(crate) fn read(text: &str, layout: &Layout) -> Result<Vec<SeatId>, Fault> {
+    let refused = |line: &str, reason: &str| Fault::UnreadSeats { line: line.to_owned(), reason: reason.to_owned() };
+    let (mut seats, mut named) = (BTreeSet::new(), 0);
+    for (index, line) in text.lines().map(str::trim).filter(|line| !line.is_empty()).enumerate() {
+        if index == LINES_MAX {
+            return Err(refused(line, &format!("there are more than {LINES_MAX} lines")));
+        }
+        let mut meanings = meanings(line, layout);
+        if meanings.is_empty() {
+            meanings = self::meanings(&without_words(line), layout);
+        }
+        let meant = meanings.pop_first().ok_or_else(|| refused(line, "there are no such seats"))?;
+        if !meanings.is_empty() {
+            return Err(refused(line, "this can mean different seats"));
+        }
+        named += meant.len();
+        if named > SEATS_NAMED_MAX {
+            return Err(refused(line, "the same seats are named again and again"));
+        }
+        seats.extend(meant);
+    }
+    Ok(seats.into_iter().collect())
+}
+
+/// The seats that somebody may mean who looks for one: without a section, those of every section.
+pub(crate) fn find(text: &str, layout: &Layout) -> Vec<SeatId> {
+    read(text, layout).unwrap_or_else(|_| {
+        let (text, mut rows, mut found) = (without_words(&format!(", {text}")), layout.index.rows(), Vec::new());
+        let text = text.trim_start_matches([',', ' ']);
+        for section in layout.map.sections.iter().filter(|_| text.contains(' ')) {
+            let (spans, others) = rows.split_at(section.rows.len());
+            rows = others;
+            found.extend(in_section(text, section, spans).into_iter().flatten());
+        }
+        found
+    })
+}
+
+/// A seat as tickets print it, `Stalls, row H, seat 7`, without the words for row and seat.
+fn without_words(line: &str) -> String {
+    let line = line.to_lowercase().replace('\u{a0}', " ");
+    [", row ", ", seat ", ", reihe ", ", platz "].iter().fold(line, |line, word| line.replace(word, " "))
+}
+
+/// Everything that a line can mean. Names of sections and rows may contain any character, so there can be several.
+fn meanings(line: &str, layout: &Layout) -> BTreeSet<Vec<SeatId>> {
+    if let Some(seat) = layout.index.seat_id(line) {
+        return BTreeSet::from([vec![seat]]);
+    }
+    let mut line = line.to_lowercase().replace(['–', '—'], "-").replace(" - ", "-");
+    if !line.contains(' ') {
+        // A seat as the API calls it, in another case.
+        line = line.replace('-', " ");
+    }
+    let mut found = BTreeSet::new();
+    let mut rows = layout.index.rows();
+    for section in &layout.map.sections {
+        let (spans, others) = rows.split_at(section.rows.len());
+        rows = others;
+        match after(&line, &section.name) {
+            None => {}
+            Some("") => drop(found.insert(seats_of(spans))),
+            Some(rest) => found.extend(in_section(rest, section, spans)),
+        }
+    }
+    found
+}
+
+fn in_section(text: &str, section: &Section, spans: &[RowSpan]) -> BTreeSet<Vec<SeatId>> {
+    let row = |name: &str| section.rows.iter().position(|row| is_called(&row.name, name));
+    let span = text.split_once('-').and_then(|(from, to)| Some((row(from)?, row(to)?)));
+    let mut found: BTreeSet<Vec<SeatId>> =
+        span.into_iter().map(|(from, to)| seats_of(&spans[from.min(to)..=from.max(to)])).collect();
+    for (row, span) in section.rows.iter().zip(spans) {
+        found.extend(match after(text, &row.name) {
+            None => None,
+            Some("") => Some(seats_of(std::slice::from_ref(span))),
+            Some(rest) => in_row(rest, row, span.first),
+        });
+    }
+    found
+}
+
+/// Seats of a row: `7–9, 12`. A range between two numbers has all numbers between them, even if odd and even seats
+/// stand apart.
+fn in_row(text: &str, row: &SeatRow, first: SeatId) -> Option<Vec<SeatId>> {
+    let exactly = |number: &str| row.seats.iter().position(|seat| seat.number == number);
+    let position =
+        |number: &str| exactly(number).or_else(|| row.seats.iter().position(|seat| is_called(&seat.number, number)));
+    let mut positions = BTreeSet::new();
+    for part in text.split(',').map(str::trim) {
+        if let Some(one) = position(part) {
+            positions.insert(one);
+            continue;
+        }
+        let (from, to) = part.split_once('-')?;
+        let (from_position, to_position) = (position(from)?, position(to)?);
+        match (from.parse::<u32>(), to.parse::<u32>()) {
+            (Ok(from), Ok(to)) => {
+                let is_between =
+                    |number: &str| number.parse().is_ok_and(|it| (from.min(to)..=from.max(to)).contains(&it));
+                let seats = row.seats.iter().enumerate();
+                positions.extend(seats.filter(|(_, seat)| is_between(&seat.number)).map(|(position, _)| position));
+            }
+            _ => positions.extend(from_position.min(to_position)..=from_position.max(to_position)),
+        }
+    }
+    Some(positions.into_iter().map(|position| SeatId(first.0 + position as u32)).collect())
+}
+
+fn seats_of(rows: &[RowSpan]) -> Vec<SeatId> {
+    rows.iter().flat_map(|row| row.first.0..row.first.0 + row.len).map(SeatId).collect()
+}
+
+/// Whether the text is the name, apart from upper and lower case.
+fn is_called(name: &str, text: &str) -> bool {
+    !name.is_empty() && after(text, name) == Some("") && !text.ends_with([' ', ','])
+}
+
+/// What follows a name at the beginning of a lower-case text.
+fn after<'a>(text: &'a str, name: &str) -> Option<&'a str> {
+    // Any space is a space, and 5 is 05.
+    let is_number = !name.is_empty() && name.bytes().all(|digit| digit.is_ascii_digit());
+    let (text, name) = if is_number { (unpadded(text), unpadded(name)) } else { (text, name) };
+    let mut rest = text.chars();
+    let is_same = |letter: char, typed: char| letter == typed || letter.is_whitespace() && typed.is_whitespace();
+    if !name.chars().flat_map(char::to_lowercase).all(|letter| rest.next().is_some_and(|typed| is_same(letter, typed)))
+    {
+        return None;
+    }
+    let rest = rest.as_str();
+    let next = rest.trim_start_matches([' ', ',']);
+    (name.is_empty() || rest.is_empty() || next.len() < rest.len()).then_some(next)
+}
+
+/// The text without the zeros that fill the number at its beginning.
+fn unpadded(mut text: &str) -> &str {
+    while let Some(rest) =
+        text.strip_prefix('0').filter(|rest| rest.starts_with(|letter: char| letter.is_ascii_digit()))
+    {
+        text = rest;
+    }
+    text
+}
+
+/// Seats by row, in the form that [`read`] accepts: `Stalls H 7–9, 12`.
+pub(crate) fn write(seats: &[SeatId], layout: &Layout) -> Vec<String> {
+    let mut rows: BTreeMap<SeatId, (RowSpan, BTreeSet<usize>)> = BTreeMap::new();
+    for &seat in seats {
+        let Some(span) = layout.index.row_of(seat) else { continue };
+        let (_, positions) = rows.entry(span.first).or_insert_with(|| (span, BTreeSet::new()));
+        positions.insert((seat.0 - span.first.0) as usize);
+    }
+    let written = rows.into_values().filter_map(|(span, positions)| {
+        let section = layout.map.sections.get(span.section as usize)?;
+        let row = section.rows.get(span.row as usize)?;
+        let name = if row.name.is_empty() { section.name.clone() } else { format!("{} {}", section.name, row.name) };
+        Some(format!("{name} {}", numbers(row, &positions)))
+    });
+    written.collect()
+}
+
+/// The numbers of some seats of a row. Three or more in sequence are written as a range.
+fn numbers(row: &SeatRow, chosen: &BTreeSet<usize>) -> String {
+    let number = |position: &usize| row.seats[*position].number.as_str();
+    let mut order: Vec<usize> = (0..row.seats.len()).collect();
+    let is_counted = row.seats.iter().all(|seat| seat.number.parse::<u32>().is_ok());
+    if is_counted {
+        order.sort_by_key(|position| number(position).parse::<u32>().unwrap_or_default());
+    }
+    let runs = order.chunk_by(|a, b| chosen.contains(a) == chosen.contains(b));
+    let mut parts = Vec::new();
+    for run in runs.filter(|run| chosen.contains(&run[0])) {
+        match run {
+            [first, _, .., last] if is_counted && run.len() > 2 => {
+                parts.push(format!("{}–{}", number(first), number(last)))
+            }
+            _ => parts.extend(run.iter().map(|position| number(position).to_owned())),
+        }
+    }
+    parts.join(", ")
+}
+
+/// Seats and places: `Stalls H 7, 9`, `Standing × 2`.
+pub(crate) fn write_places(places: &Places, layout: &Layout) -> Vec<String> {
+    let areas = places.areas.iter().filter_map(|&(id, quantity)| {
+        let area = layout.map.area(id)?;
+        Some(format!("{} × {quantity}", area.name))
+    });
+    write(&places.seats, layout).into_iter().chain(areas).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::sync::Arc;
+    use vestibule_engine::{Category, CategoryId, OrganisationId, Seat, SeatMap, VenueId, VenueRecord};
+
+    /// Odd and even numbers apart, a section with unnamed rows, and names with a common beginning.
+    fn venue() -> Layout {
+        let mut guid = 0;
+        let mut row = |name: &str, numbers: &[&str]| {
+            let seats = numbers.iter().map(|number| {
+                guid += 1;
+                let (number, guid) = ((*number).to_owned(), guid.to_string());
+                Seat { number, x: guid.len() as i32, guid, y: 0, category: CategoryId(0), flags: 0 }
+            });
+            SeatRow { name: name.to_owned(), seats: seats.collect() }
+        };
+        let sections = vec![
+            ("Stalls", vec![row("H", &["1", "3", "5", "6", "4", "2"]), row("J", &["1", "2"]), row("K", &["1", "2"])]),
+            ("Box", vec![row("3 A", &["7"]), row("7", &["12"]), row("12", &["1"])]),
+            ("Box 3", vec![row("", &["1", "2", "Left"]), row("A", &["7", "8"])]),
+        ];
+        let sections = sections.into_iter().map(|(name, rows)| Section { name: name.to_owned(), rows }).collect();
+        let category = Category { name: "All".to_owned(), color: String::new() };
+        let map = SeatMap::new("Theatre".to_owned(), vec![category], sections, Vec::new()).expect("a map");
+        let text = String::new;
+        let record = VenueRecord {
+            venue: VenueId(1),
+            organisation: OrganisationId(1),
+            name: text(),
+            city: text(),
+            country: text(),
+            version: 1,
+            seat_map_version: 1,
+            map: Arc::new(map),
+        };
+        Layout::new(&record).unwrap_or_else(|_| panic!("a layout"))
+    }
+
+    fn meaning(text: &str, layout: &Layout) -> String {
+        match read(text, layout) {
+            Ok(seats) => write(&seats, layout).join("; "),
+            Err(Fault::UnreadSeats { line, .. }) => line + "?",
+            Err(other) => panic!("{other}"),
+        }
+    }
+
+    #[test]
+    fn what_people_write_is_what_they_mean() {
+        let venue = venue();
+        for (text, meant) in [
+            ("Stalls H 2–5", "Stalls H 2–5"),
+            ("stalls h 5 - 2", "Stalls H 2–5"),
+            ("Stalls H 1, 3", "Stalls H 1, 3"),
+            ("Stalls-H-3", "Stalls H 3"),
+            ("Stalls, row H, seat 3", "Stalls H 3"),
+            ("Stalls, Reihe\u{a0}H, Platz\u{a0}3", "Stalls H 3"),
+            ("stalls-h-3", "Stalls H 3"),
+            ("Stalls H", "Stalls H 1–6"),
+            ("Stalls J–K\n\nStalls H 6", "Stalls H 6; Stalls J 1, 2; Stalls K 1, 2"),
+            ("Stalls", "Stalls H 1–6; Stalls J 1, 2; Stalls K 1, 2"),
+            ("Box 3 2", "Box 3 2"),
+            ("Box 3 1-left", "Box 3 1, 2, Left"),
+            ("Box 3 A 8", "Box 3 A 8"),
+            ("Box 7 12", "Box 7 12"),
+            ("Box 7-12", "Box 7 12; Box 12 1"),
+            ("", ""),
+        ] {
+            assert_eq!(meaning(text, &venue), meant, "{text:?}");
+        }
+        // No match, or more than one: it is refused.
+        for text in ["Stalls H 7", "Stalls Z", "Stall", "Balcony", "Box 3 A 7", "Stalls H 1-9"] {
+            assert_eq!(meaning(text, &venue), format!("{text}?"));
+        }
+        let long = "Stalls\n".repeat(LINES_MAX + 1);
+        assert!(read(&long, &venue).is_err());
+    }
+
+    #[test]
+    fn what_is_written_is_read_back() {
+        let venue = venue();
+        for chosen in 1..1_u32 << 10 {
+            let seats: Vec<SeatId> = (0..10).filter(|seat| chosen >> seat & 1 == 1).map(SeatId).collect();
+            let text = write(&seats, &venue).join("\n");
+            assert_eq!(read(&text, &venue).ok(), Some(seats), "{text}");
+        }
+    }
+}

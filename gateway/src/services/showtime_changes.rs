@@ -1,0 +1,216 @@
+//! Organisers correct what is on sale: they move a showtime, change its prices, or call it off.
+
+use super::write_result::{Conclude, Done};
+use super::state::Desk;
+use crate::common::error::{Fault, no_such_showtime, out_of_bounds};
+use crate::common::idempotency::IdempotencyKey;
+use crate::common::validation::check_name;
+use crate::cache::{OnTheBill, Showtime};
+use crate::tokens::Caller;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use vestibule_api::time::time_text;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    CancelShowtime, DirectoryCommand, Money, MoveShowtime, QueueState, Refusal, Repayment, SalePatch, SetPrices,
+    ShardCommand, ShowtimeId, Timestamp, UserId,
+};
+
+/// The most replaced sales that are changed along with a showtime.
+const EARLIER_MAX: usize = 100;
+
+/// Another start for a showtime.
+#[derive(Debug, Clone)]
+pub(crate) struct NewStart {
+    pub(crate) starts_at: Timestamp,
+    /// For buyers. It may be empty.
+    pub(crate) reason: String,
+    /// Whether another show of the venue at that time takes place as well.
+    pub(crate) alongside: bool,
+}
+
+impl Desk {
+    /// A showtime of the caller's house with its event, and all that can change about both as of now.
+    pub(crate) async fn own_show_now(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+    ) -> Result<(Arc<Showtime>, Arc<OnTheBill>), Fault> {
+        let (_, showtime) = self.own_showtime(caller, id).await?;
+        showtime.read_billing(Consistency::Linearizable).await?;
+        showtime.read_particulars(Consistency::Linearizable).await?;
+        let bill = self.playbill.event_now(&self.cluster, showtime.info.event).await?;
+        Ok((showtime, bill))
+    }
+
+    /// The sales that one has replaced, and those that they have, the oldest first. Their tickets are for the same show.
+    pub(super) async fn earlier_sales(&self, id: ShowtimeId) -> Result<Vec<Arc<Showtime>>, Fault> {
+        let (mut found, mut open) = (Vec::new(), vec![id]);
+        while let Some(id) = open.pop() {
+            for old in self.cluster.succession(id).await?.0 {
+                if found.len() == EARLIER_MAX {
+                    return Err(out_of_bounds("showtimeId", format!("it has replaced more than {EARLIER_MAX} sales")));
+                }
+                found.push(self.mirror.showtime(old).await?);
+                open.push(old);
+            }
+        }
+        found.reverse();
+        Ok(found)
+    }
+
+    /// Calls a showtime off. Its group then makes all money due, and every gateway pays it back. Sales that it has replaced
+    /// come first, so nobody is left with a ticket once it reads as cancelled.
+    pub(crate) async fn cancel_showtime(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        key: &IdempotencyKey,
+        reason: &str,
+    ) -> Result<Done<()>, Fault> {
+        check_name("reason", reason)?;
+        let (organiser, showtime) = self.own_showtime(caller, id).await?;
+        let cancel = async |showtime: &Showtime, key: &IdempotencyKey| {
+            let ask = CancelShowtime { showtime: showtime.id(), reason: reason.to_owned() };
+            let done = self.amend(showtime, organiser.user, key, ShardCommand::CancelShowtime(ask)).await?;
+            tracing::info!(showtime = %showtime.id(), by = %organiser.user, "a showtime was called off");
+            self.due_groups.add(showtime.group());
+            Ok::<_, Fault>(done)
+        };
+        for old in self.earlier_sales(id).await? {
+            cancel(&old, &key.step(&old.id().to_string())).await?;
+        }
+        let done = cancel(&showtime, key).await?;
+        self.keep_group_anew(id, None).await;
+        Ok(done)
+    }
+
+    /// How far the buyers of a showtime, and of the sales that it has replaced, have got their money back.
+    pub(crate) async fn see_repayment(&self, caller: Caller, id: ShowtimeId) -> Result<Box<Repayment>, Fault> {
+        self.own_showtime(caller, id).await?;
+        let mut all = self.cluster.repayment(id).await?.ok_or_else(no_such_showtime)?;
+        for old in self.earlier_sales(id).await? {
+            let part = self.cluster.repayment(old.id()).await?.ok_or_else(no_such_showtime)?;
+            all.waiting += part.waiting;
+            all.under_way += part.under_way;
+            all.failed += part.failed;
+            all.refunded += part.refunded;
+            all.failures.extend(part.failures);
+            if part.returned.currency == all.returned.currency {
+                all.returned.amount = all.returned.amount.saturating_add(part.returned.amount);
+                all.outstanding.amount = all.outstanding.amount.saturating_add(part.outstanding.amount);
+            }
+        }
+        Ok(all)
+    }
+
+    /// Whether these are all called off.
+    async fn are_called_off(&self, ids: Vec<ShowtimeId>) -> Result<bool, Fault> {
+        for id in ids {
+            let particulars = self.cluster.particulars(id, Consistency::Linearizable).await?;
+            if particulars.is_none_or(|particulars| particulars.cancellation.is_none()) {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+
+    /// Changes the prices of these categories, for holds that are made from now on.
+    pub(crate) async fn change_prices(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        key: &IdempotencyKey,
+        mut given: BTreeMap<String, Money>,
+    ) -> Result<Done<()>, Fault> {
+        let (organiser, showtime) = self.own_showtime(caller, id).await?;
+        let prices: Vec<_> =
+            showtime.layout.map.categories.iter().map(|category| given.remove(&category.name)).collect();
+        if let Some(category) = given.into_keys().next() {
+            return Err(Fault::UnknownCategory { category });
+        }
+        self.amend(&showtime, organiser.user, key, ShardCommand::SetPrices(SetPrices { showtime: id, prices })).await
+    }
+
+    async fn amend(
+        &self,
+        showtime: &Showtime,
+        by: UserId,
+        key: &IdempotencyKey,
+        command: ShardCommand,
+    ) -> Result<Done<()>, Fault> {
+        let applied = self.cluster.shard(showtime.group(), key.request(&*self.ids, by), command).await?;
+        let done = applied.done(None, |_| Ok(()))?;
+        showtime.changed(done.index);
+        self.glances.forget(showtime.id());
+        showtime.read_particulars(Consistency::AppliedMin(done.index)).await?;
+        Ok(done)
+    }
+
+    /// Gives a showtime another start. Tickets stay valid. The sales that it has replaced move along, and the end of its
+    /// own keeps its distance to the start. Those are more commands: repeating the call with its key finishes all.
+    pub(crate) async fn move_showtime(
+        &self,
+        caller: Caller,
+        id: ShowtimeId,
+        key: &IdempotencyKey,
+        NewStart { starts_at, reason, alongside }: NewStart,
+    ) -> Result<Done<()>, Fault> {
+        check_name("reason", &reason)?;
+        let (organiser, showtime) = self.own_showtime(caller, id).await?;
+        self.check_not_replaced(id).await?;
+        let status = showtime.status_now().await?;
+        showtime.read_billing(Consistency::Linearizable).await?;
+        let is_new = showtime.starts_at() != starts_at;
+        if showtime.particulars().cancellation.is_some() {
+            return Err(Refusal::ShowtimeCanceled.into());
+        }
+        if starts_at <= self.clock.now() {
+            return Err(out_of_bounds("startsAt", format!("{} has passed", time_text(starts_at))));
+        }
+        if let Some(opens_at) = status.view.sale.opens_at.filter(|opens_at| *opens_at >= starts_at) {
+            return Err(out_of_bounds("startsAt", format!("the sale opens later, at {}", time_text(opens_at))));
+        }
+
+        // The directory does not know which shows were called off.
+        let others = self.cluster.overlapping(showtime.info.venue, vec![starts_at]).await?;
+        let others: Vec<_> = others.iter().map(|other| other.showtime).filter(|other| *other != id).collect();
+        let may_overlap = alongside || !others.is_empty() && self.are_called_off(others).await?;
+        let ask = MoveShowtime { by: organiser.user, showtime: id, starts_at, reason, may_overlap };
+        let request = key.request(&*self.ids, organiser.user);
+        let applied = self.cluster.directory(request, DirectoryCommand::MoveShowtime(ask.clone())).await?;
+        if applied.result == Err(Refusal::VenueTaken) {
+            return Err(match self.venue_taken(showtime.info.venue, &[starts_at]).await {
+                Fault::VenueTaken(others) => Fault::VenueTaken(others.into_iter().filter(|it| it.0 != id).collect()),
+                other => other,
+            });
+        }
+        let done = applied.done(None, |_| Ok(()))?;
+        self.playbill.forget(showtime.info.event);
+        showtime.read_billing(Consistency::AppliedMin(done.index)).await?;
+
+        for old in self.earlier_sales(id).await? {
+            let ask = MoveShowtime { showtime: old.id(), may_overlap: true, ..ask.clone() };
+            let request = key.step(&old.id().to_string()).request(&*self.ids, organiser.user);
+            let moved = self.cluster.directory(request, DirectoryCommand::MoveShowtime(ask)).await?;
+            let index = moved.done(None, |_| Ok(()))?.index;
+            self.playbill.forget(old.info.event);
+            old.read_billing(Consistency::AppliedMin(index)).await?;
+        }
+
+        let (billing, sale) = (showtime.billing(), &status.view.sale);
+        let is_this_move = (is_new || done.replayed) && billing.starts_at == starts_at;
+        let before = billing.moved.as_ref().map(|moved| moved.before).filter(|_| is_this_move);
+        if let Some((before, end)) = before.zip(sale.closes_at).filter(|_| status.view.state != QueueState::Closed) {
+            let end = Timestamp(end.0.saturating_add(starts_at.0).saturating_sub(before.0));
+            let end = if end > self.clock.now() && sale.opens_at < Some(end) { end } else { starts_at };
+            let patch = SalePatch { closes_at: Some(Some(end)), ..SalePatch::default() };
+            match self.change_sale(caller, id, &key.step("end"), patch).await {
+                // The first call has moved it.
+                Ok(_) | Err(Fault::Refused { refusal: Refusal::RequestIdReused, .. }) => {}
+                Err(fault) => return Err(fault),
+            }
+        }
+        Ok(done)
+    }
+}

@@ -1,0 +1,134 @@
+//! Organisers and operators sign in by a link that works once.
+
+use super::state::Desk;
+use crate::common::error::{Fault, unexpected};
+use crate::common::idempotency::IdempotencyKey;
+use crate::tokens::{Caller, Grant, Via};
+use sha2::{Digest, Sha256};
+use std::time::Duration;
+use vestibule_api::hex::hex;
+use vestibule_cluster::Consistency;
+use vestibule_engine::{
+    CreateOrganisation, DirectoryAnswer, DirectoryCommand, DirectoryQuery, Millis, OrganisationId, Outcome, PutSignIn,
+    RequestId, Role, StaffAnswer, StaffQuery, TakeSignIn, UserId,
+};
+
+/// The hash under which the directory stores the secret of a link.
+fn hash_of(code: &str) -> u128 {
+    let mut first = [0; 16];
+    first.copy_from_slice(&Sha256::digest(code)[..16]);
+    u128::from_be_bytes(first)
+}
+
+/// The hash under which the directory stores the session that an operator's link begins. Only operators can store one, so a
+/// gateway that is in other hands cannot make an operator. No link has this hash: it is not that of a text.
+fn session_hash(secret: u128) -> u128 {
+    vestibule_engine::fingerprint(&[&[0xff], &secret.to_be_bytes()])
+}
+
+/// How long the session of an operator lasts after their link has ended, and how long the directory keeps either.
+const SESSION: Duration = Duration::from_secs(24 * 60 * 60);
+const KEPT_MAX: Duration = Duration::from_secs(7 * 24 * 60 * 60 - 60);
+
+impl Desk {
+    /// The organisation with this name. It is made if there is none.
+    pub(crate) async fn organisation_named(&self, name: &str, by: UserId) -> Result<OrganisationId, Fault> {
+        let query = DirectoryQuery::Organisations;
+        let answer = self.cluster.ask_directory(&query, Consistency::Linearizable).await?;
+        if let DirectoryAnswer::Organisations(organisations) = answer
+            && let Some(found) = organisations.iter().find(|organisation| organisation.name == name)
+        {
+            return Ok(found.organisation);
+        }
+        // Concurrent calls use the same request id, so they make one organisation.
+        let command = DirectoryCommand::CreateOrganisation(CreateOrganisation { by, name: name.to_owned() });
+        let applied = self.cluster.directory(RequestId(by.0), command).await?;
+        match applied.outcome()? {
+            Outcome::OrganisationCreated { organisation } => Ok(organisation),
+            other => Err(Fault::internal(format!("making an organisation gave {other:?}"))),
+        }
+    }
+
+    /// The path of a link that signs somebody in once.
+    pub(crate) async fn sign_in_path(
+        &self,
+        user: UserId,
+        role: Role,
+        organisation: Option<OrganisationId>,
+        lives: Duration,
+    ) -> Result<String, Fault> {
+        let secret = self.ids.draw();
+        let code = hex(&secret.to_be_bytes());
+        let session =
+            (role == Role::Admin).then(|| (session_hash(secret), lives.saturating_add(SESSION).min(KEPT_MAX)));
+        for (secret_hash, lives) in [(hash_of(&code), lives)].into_iter().chain(session) {
+            let ends_at = self.clock.now() + Millis::from_secs(lives.as_secs());
+            let command = DirectoryCommand::PutSignIn(PutSignIn { secret_hash, user, role, organisation, ends_at });
+            self.cluster.directory(RequestId(self.ids.draw()), command).await?.outcome()?;
+        }
+        Ok(format!("/sign-in/{code}"))
+    }
+
+    /// Uses up a link. Returns whom it signs in.
+    pub(crate) async fn sign_in(&self, code: &str, key: &IdempotencyKey) -> Result<Caller, Fault> {
+        let secret_hash = hash_of(code);
+        let command = DirectoryCommand::TakeSignIn(TakeSignIn { secret_hash });
+        // There is no user yet, so the key belongs to the link.
+        let request = key.request(&*self.ids, UserId(secret_hash));
+        match self.cluster.directory(request, command).await?.outcome()? {
+            Outcome::SignedIn { role: Role::Guest | Role::Customer, .. } => Err(Fault::SignInOver),
+            Outcome::SignedIn { user, role, organisation } => {
+                let mut caller = Caller::plain(user, Grant::Access { role, organisation }, false);
+                // The link of an older `vestibule ctl` has no session. It works until operators have their own key.
+                if let (Ok(()), Ok(secret)) = (caller.admin(), u128::from_str_radix(code, 16))
+                    && self.check_operator(secret).await.is_ok()
+                {
+                    caller.via = Via::Link(secret);
+                }
+                Ok(caller)
+            }
+            other => Err(unexpected(&other)),
+        }
+    }
+
+    /// Refuses the session of an operator that has ended. While the directory does not answer, operators need their page most:
+    /// a session that this gateway has seen goes on then.
+    pub(super) async fn check_operator(&self, secret: u128) -> Result<(), Fault> {
+        let ask = async |consistency| {
+            let answer = self.cluster.ask_staff(StaffQuery::OperatorSession(session_hash(secret)), consistency).await?;
+            Ok::<_, Fault>(if let StaffAnswer::OperatorSession(ends_at) = answer { ends_at } else { None })
+        };
+        let known = self.people.operators.last(&secret).flatten();
+        let read = self.people.operators.get(
+            secret,
+            Option::is_some,
+            ask(known.map_or(Consistency::Linearizable, |_| Consistency::AppliedMin(0))),
+        );
+        let ends_at = match known {
+            Some(_) => tokio::time::timeout(self.config.read_patience / 8, read)
+                .await
+                .ok()
+                .and_then(Result::ok)
+                .unwrap_or(known),
+            None => read.await?,
+        };
+        ends_at
+            .filter(|ends_at| self.clock.now() < *ends_at)
+            .map(drop)
+            .ok_or(vestibule_engine::Denial::SessionOver.into())
+    }
+
+    /// Ends what stands behind the cookie of an organiser or operator.
+    pub(crate) async fn sign_out(&self, caller: Caller) -> Result<(), Fault> {
+        match caller.via {
+            Via::Session(..) => self.end_session(caller, None).await,
+            Via::Link(secret) => {
+                let command = DirectoryCommand::TakeSignIn(TakeSignIn { secret_hash: session_hash(secret) });
+                self.cluster.directory(RequestId(self.ids.draw()), command).await?;
+                self.people.operators.forget(&secret);
+                Ok(())
+            }
+            _ => Ok(()),
+        }
+    }
+}

@@ -1,0 +1,114 @@
+//! Codes that open a channel, short enough to be read out: `press-0S3K-N7QX-…`.
+//!
+//! A code is the name of the channel followed by 24 letters: when the code expires, and 90 bits of an HMAC over the
+//! showtime, the channel and that time. Its key is derived from a token key, so every gateway has it. Nothing is
+//! stored, and no code can be revoked before it expires: give the seats another channel instead.
+
+use super::key_ring::KeyRing;
+use aws_lc_rs::constant_time::verify_slices_are_equal;
+use aws_lc_rs::hmac;
+use vestibule_engine::{ShowtimeId, Timestamp};
+use vestibule_notifications::links::{LETTERS, digit};
+
+/// The number of letters after the name, in groups of four.
+const LETTERS_LEN: u32 = 24;
+/// The bits of the HMAC. The expiry is in the 30 bits above.
+const SEAL_LEN: u32 = 90;
+const MINUTE: u64 = 60_000;
+
+fn seal(key: &hmac::Key, showtime: ShowtimeId, channel: &str, minutes: u128) -> u128 {
+    let message = [&showtime.0.to_be_bytes(), &minutes.to_be_bytes()[..], channel.as_bytes()].concat();
+    let tag = hmac::sign(key, &message);
+    let first = tag.as_ref().iter().take(16).fold(0, |bits: u128, &byte| bits << 8 | u128::from(byte));
+    first >> (128 - SEAL_LEN)
+}
+
+/// The channel that a code names, and the value of its letters.
+fn parse(code: &str) -> Option<(&str, u128)> {
+    let (mut value, mut count) = (0, 0);
+    for (at, letter) in code.char_indices().rev().filter(|(_, letter)| !matches!(letter, '-' | ' ')) {
+        value |= u128::from(digit(letter)?) << (5 * count);
+        count += 1;
+        if count == LETTERS_LEN {
+            return Some((code[..at].trim_matches(['-', ' ']), value));
+        }
+    }
+    None
+}
+
+impl KeyRing {
+    /// The code that opens a channel until then, to the minute. `None` if the name could not be told apart from the
+    /// letters after it.
+    pub(crate) fn code(&self, showtime: ShowtimeId, channel: &str, until: Timestamp) -> Option<String> {
+        let minutes = u128::from(until.0 / MINUTE).min((1 << 30) - 1);
+        let value = minutes << SEAL_LEN | seal(self.codes.first()?, showtime, channel, minutes);
+        let mut code = channel.to_owned();
+        for place in (0..LETTERS_LEN).rev() {
+            if place % 4 == 3 {
+                code.push('-');
+            }
+            code.push(char::from(LETTERS[(value >> (5 * place)) as usize % LETTERS.len()]));
+        }
+        (!channel.is_empty() && parse(&code) == Some((channel, value))).then_some(code)
+    }
+
+    /// The channel that a code opens, and until when; `None` for a code that we have not made.
+    pub(crate) fn channel_of(&self, showtime: ShowtimeId, code: &str) -> Option<(String, Timestamp)> {
+        let (channel, value) = parse(code)?;
+        let (minutes, given) = (value >> SEAL_LEN, value & ((1 << SEAL_LEN) - 1));
+        let is_ours = |channel: &String| {
+            self.codes.iter().any(|key| {
+                let wanted = seal(key, showtime, channel, minutes);
+                verify_slices_are_equal(&wanted.to_be_bytes(), &given.to_be_bytes()).is_ok()
+            })
+        };
+        let until = Timestamp(u64::try_from(minutes).ok()? * MINUTE);
+        // Phones capitalise the first letter that is typed.
+        let channel = [channel.to_owned(), channel.to_lowercase()].into_iter().find(is_ours)?;
+        Some((channel, until))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tokens::key_ring::{make_keys, set_of};
+
+    #[test]
+    fn a_code_opens_its_channel_and_no_other() {
+        let (ring, other) = [7, 8].map(|now| KeyRing::new(&set_of(make_keys(Timestamp(now)).unwrap())).unwrap()).into();
+        let (showtime, until) = (ShowtimeId(7), Timestamp(1_795_165_200_000));
+        for name in ["press", "Freunde des Hauses", "A-1", "ABCD", "клуб", "0"] {
+            let code = ring.code(showtime, name, until).unwrap();
+            let opened = Some((name.to_owned(), until));
+            assert_eq!(ring.channel_of(showtime, &code), opened, "{code}");
+            let (name, letters) = code.split_at(name.len());
+            let typed =
+                format!(" {name} {} ", letters.replace('-', " ").to_lowercase().replace('0', "o").replace('1', "l"));
+            assert_eq!(ring.channel_of(showtime, &typed), opened, "{typed}");
+            assert_eq!(ring.channel_of(ShowtimeId(8), &code), None);
+            assert_eq!(other.channel_of(showtime, &code), None);
+            assert_eq!(ring.channel_of(showtime, &format!("x{code}")), None);
+            // The first letters encode the expiry.
+            for at in 0..letters.len() {
+                let mut changed = letters.to_owned().into_bytes();
+                if changed[at] != b'-' {
+                    changed[at] = if changed[at] == b'7' { b'8' } else { b'7' };
+                    let changed = format!("{name}{}", String::from_utf8(changed).unwrap());
+                    assert_eq!(ring.channel_of(showtime, &changed), None, "{changed}");
+                }
+            }
+        }
+        let code = ring.code(showtime, "press", until).unwrap();
+        for typed in [code.replace("press", "Press"), code.to_uppercase()] {
+            assert_eq!(ring.channel_of(showtime, &typed), Some(("press".to_owned(), until)), "{typed}");
+        }
+        for name in ["", "press-", " press"] {
+            assert_eq!(ring.code(showtime, name, until), None, "{name:?}");
+        }
+        for code in ["", "-", "press", "press-0000-0000", &"0".repeat(10_000), "press-ÄÖÜ0-0000-0000-0000-0000-0000"]
+        {
+            assert_eq!(ring.channel_of(showtime, code), None);
+        }
+    }
+}

@@ -1,0 +1,252 @@
+//! Access rights, and organisers in the browser.
+
+use crate::support;
+use crate::support::World;
+use crate::support::browser::{Browser, ORIGIN, signed_in};
+use crate::support::notifications::{Post, Receiver};
+use crate::support::shop::text;
+use http::StatusCode;
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+use std::time::Duration;
+use vestibule_gateway::{Right, Who, rights};
+
+const HOUSE: &str = "Theatre Royal";
+
+#[tokio::test(start_paused = true)]
+async fn a_link_signs_in_once() {
+    let world = World::new().found_at(ORIGIN);
+    world.showtime(json!({"method": "passthrough"})).await;
+    let mut browser = Browser::new(&world);
+    browser.open("/organiser").await.expect(401, "no_sign_in");
+    let link = world.gateway.sign_in_link(HOUSE, Duration::from_secs(60)).await.unwrap();
+    let path = link.strip_prefix(ORIGIN).unwrap().to_owned();
+    // Programs open links too, to show a preview.
+    Browser::new(&world).open(&path).await.expect(200, "sign_in");
+    browser.open(&path).await.expect(200, "sign_in");
+    let twice = browser.fill(&path, &[]);
+    for _ in 0..2 {
+        assert_eq!(browser.ask("POST", &path, twice.clone()).await.status, 303, "a double click");
+    }
+    browser.open("/organiser").await.expect(200, "evenings");
+    assert!(browser.page.says("Hamlet"), "{}", browser.page.html);
+
+    let mut late = Browser::new(&world);
+    late.open(&path).await.expect(200, "sign_in");
+    late.submit(&path, &[]).await.expect(410, "no_sign_in");
+    let other = world.gateway.sign_in_link(HOUSE, Duration::from_secs(60)).await.unwrap();
+    let other = other.strip_prefix(ORIGIN).unwrap();
+    late.open(other).await;
+    world.pass(Duration::from_secs(61)).await;
+    late.submit(other, &[]).await.expect(410, "no_sign_in");
+
+    browser.submit("/organiser/sign-out", &[]).await.expect(200, "home");
+    browser.open("/organiser").await.expect(401, "no_sign_in");
+}
+
+#[tokio::test(start_paused = true)]
+async fn whoever_works_stays_signed_in_for_a_day() {
+    let world = World::new().found_at(ORIGIN);
+    let (mut busy, mut idle) = (signed_in(&world, HOUSE).await, signed_in(&world, HOUSE).await);
+    for _ in 0..47 {
+        world.pass(Duration::from_secs(30 * 60)).await;
+        busy.open("/organiser").await.expect(200, "evenings");
+    }
+    idle.open("/organiser").await.expect(401, "no_sign_in");
+    world.pass(Duration::from_secs(31 * 60)).await;
+    busy.open("/organiser").await.expect(401, "no_sign_in");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_line_that_waits_for_its_randomness_says_why_it_does_not_open() {
+    let world = World::new().found_at(ORIGIN);
+    let showtime = world
+        .showtime(json!({
+            "method": "draw", "prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2026-11-20T09:01:00Z",
+            "beacon": {"source": "https://beacon.example/rounds", "round": 71},
+        }))
+        .await;
+    world.pass(Duration::from_secs(61)).await;
+    let mut ann = signed_in(&world, HOUSE).await;
+    let path = format!("/organiser/showtimes/{showtime}");
+    ann.open(&path).await.expect(200, "console");
+    ann.submit(&format!("{path}/line"), &[("order", "open")]).await.expect(409, "console");
+    assert!(ann.page.says("The queue is waiting for the public random number"), "{}", ann.page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_line_that_is_opened_before_its_time_is_open_to_buyers() {
+    let world = World::new().found_at(ORIGIN);
+    let sale = json!({"method": "fifo", "prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2026-11-21T09:00:00Z"});
+    let showtime = world.showtime(sale).await;
+    world.pass(Duration::from_secs(1)).await;
+    let mut buyer = Browser::new(&world);
+    let path = format!("/showtimes/{showtime}");
+    buyer.open(&path).await.expect(200, "outside");
+    assert!(buyer.page.says("Tickets go on sale"), "{}", buyer.page.html);
+    let mut ann = signed_in(&world, HOUSE).await;
+    let console = format!("/organiser{path}");
+    ann.open(&console).await.expect(200, "console");
+    ann.submit(&format!("{console}/line"), &[("order", "open")]).await.expect(200, "console");
+    buyer.open(&path).await.expect(200, "outside");
+    assert!(!buyer.page.says("Tickets go on sale"), "{}", buyer.page.html);
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_is_done_to_a_line_can_be_undone() {
+    let world = World::new().found_at(ORIGIN);
+    let showtime = world.showtime(json!({"method": "fifo"})).await;
+    let status = async || world.get(&format!("/showtimes/{showtime}/queue")).send().await.expect(StatusCode::OK);
+    let mut ann = signed_in(&world, HOUSE).await;
+    let path = format!("/organiser/showtimes/{showtime}");
+    ann.open(&path).await.expect(200, "console");
+    ann.submit(&format!("{path}/line"), &[("order", "open")]).await.expect(200, "console");
+    assert!(ann.page.says("name=\"order\" value=\"wait\""), "{}", ann.page.html);
+    for (given, state, back, before) in [
+        ("pause", "paused", "resume", "open"),
+        ("close", "closed", "open", "open"),
+        ("pause", "paused", "resume", "open"),
+    ] {
+        ann.submit(&format!("{path}/line"), &[("order", given)]).await.expect(200, "console");
+        assert_eq!(status().await["state"], state);
+        let undo = ann.page.html.rsplit("class=\"toast\"").next().unwrap();
+        assert!(undo.contains(&format!("name=\"order\" value=\"{back}\"")), "{undo}");
+        ann.submit(&format!("{path}/line"), &[("order", back), ("undo", "1")]).await.expect(200, "console");
+        assert_eq!(status().await["state"], before);
+        assert!(!ann.page.says("class=\"toast\""));
+    }
+    ann.submit(&format!("{path}/pace"), &[("rate", "40"), ("inside", "60")]).await.expect(200, "console");
+    assert_eq!(status().await["ratePerMinute"], 40);
+    assert!(ann.page.says("name=\"rate\" value=\"600\"") && ann.page.says("name=\"inside\" value=\"500\""));
+    ann.submit(&format!("{path}/pace"), &[("rate", "none"), ("inside", "60")]).await.expect(422, "console");
+    assert_eq!(status().await["ratePerMinute"], 40);
+    let text = "Doors at seven\r\n<b>\"Bring\" your card</b>";
+    ann.submit(&format!("{path}/message"), &[("text", text)]).await.expect(200, "console");
+    assert_eq!(status().await["message"], text.replace('\r', ""));
+    ann.submit(&format!("{path}/message"), &[("text", "")]).await.expect(200, "console");
+    assert_eq!(status().await["message"], Value::Null);
+}
+
+/// A valid body for this call, if it needs one.
+fn body_of(right: &Right, event: &str, venue: &str, hook: &str) -> Value {
+    match (right.method, right.path.strip_prefix("/api/v1").unwrap_or(right.path)) {
+        ("POST", "/venues") => support::venue(),
+        ("POST", "/events") => json!({"title": "Macbeth"}),
+        ("PATCH", "/events/{event}") => json!({"title": "Othello"}),
+        ("POST", "/showtimes") => json!({
+            "eventId": event, "venueId": venue, "startsAt": "2026-12-24T19:30:00Z",
+            "prices": {"Stalls": support::eur(100), "Circle": support::eur(100)},
+        }),
+        ("PATCH", "/showtimes/{showtime}/areas") => json!({"area": "Standing", "keptBack": 1}),
+        ("PATCH", "/showtimes/{showtime}/sale") => json!({"holdSeconds": 60}),
+        ("POST", "/showtimes/{showtime}/blocks") => json!({"seats": ["Stalls-A-1"], "reason": "cameras"}),
+        (_, "/showtimes/{showtime}/blocks" | "/showtimes/{showtime}/blocks/release") => {
+            json!({"seats": ["Stalls-A-1"]})
+        }
+        ("POST", "/showtimes/{showtime}/queue/message") => json!({"text": "Hello"}),
+        ("POST", "/showtimes/{showtime}/queue/beacon") => json!({"round": 1, "randomness": "00"}),
+        ("POST", "/showtimes/{showtime}/channels/{channel}/codes") => json!({}),
+        ("PATCH", "/showtimes/{showtime}") => json!({"startsAt": "2026-12-25T19:30:00Z"}),
+        ("POST", "/showtimes/{showtime}/copy") => json!({"startsAt": "2026-12-25T19:30:00Z"}),
+        ("PATCH", "/venues/{venue}") => json!({"address": "1 Example Lane"}),
+        ("PATCH", "/seller") => json!({"phone": "020 7946 0000"}),
+        ("POST", "/events/{event}/facts") => json!({"ageMin": 12}),
+        ("POST", "/showtimes/{showtime}/move") => json!({"startsAt": "2026-12-26T19:30:00Z"}),
+        ("PATCH", "/showtimes/{showtime}/prices") => json!({"prices": {"Stalls": support::eur(100)}}),
+        ("POST", "/showtimes/{showtime}/cancel") => json!({"reason": "Storm"}),
+        ("PATCH", "/orders/{order}") => json!({"email": "ann@example.org"}),
+        ("POST", "/orders/{order}/refunds") => json!({"reason": "ill"}),
+        ("POST", "/orders/{order}/transfers") => json!({"amount": support::eur(100)}),
+        ("POST", "/orders/{order}/own-refunds") => json!({"amount": support::eur(100), "way": "cash"}),
+        ("POST", "/showtimes/{showtime}/group") => json!({"own": false}),
+        ("POST", "/showtimes/{showtime}/transfer") => json!({"days": 7, "until": "2026-12-20T00:00:00Z"}),
+        ("PATCH", "/mails") => json!({"colour": "#7a1f3d"}),
+        ("POST", "/mails/{kind}/{language}" | "/showtimes/{showtime}/messages") => {
+            json!({"subject": "Hi", "text": "Hello"})
+        }
+        ("POST", "/mails/{kind}/{language}/test") => json!({"email": "office@theatre.example"}),
+        ("POST", "/webhook-endpoints") => json!({"url": hook, "events": ["waitlist.*"]}),
+        ("PATCH", "/webhook-endpoints/{endpoint}") => json!({}),
+        ("PATCH", "/showtimes/{showtime}/entry") | ("POST", "/retention") => json!({}),
+        ("POST", "/showtimes/{showtime}/invitation-codes") => json!({"count": 1}),
+        ("PATCH", "/members/{member}") => json!({"role": "staff"}),
+        _ => Value::Null,
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn two_houses_never_see_each_other() {
+    let (post, hook) = (Post::open().await, Receiver::start().await.url("/shop"));
+    let (world, showtime) = (&post.world, &post.showtime);
+    let (kept, spare) = (post.endpoint(&hook, &["waitlist.*"]).await, post.endpoint(&hook, &["waitlist.*"]).await);
+    let delivery = post.staff("POST", &format!("{}/test", kept.path), Value::Null).await.expect(StatusCode::OK);
+    let member = post.member("bob@theatre.example", "door").await.id;
+    let invitation =
+        post.staff("POST", "/invitations", json!({"email": "eve@theatre.example", "role": "door"})).await.json();
+    let (key, _) = post.api_key(json!({"scopes": ["door"]})).await;
+    let guest = world.guest().await;
+    let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&guest).key("hold");
+    let hold = hold.json(json!({"seats": ["Stalls-A-2"]})).send().await.expect(StatusCode::CREATED);
+    let order = json!({"holdId": hold["holdId"], "email": "ann@example.org"});
+    let order = world.post("/orders").token(&guest).key("order").json(order).send().await.expect(StatusCode::CREATED);
+    let pay = world.post(&format!("/orders/{}/payments", order["orderId"].as_str().unwrap())).token(&guest).key("pay");
+    pay.json(json!({"method": {"type": "card", "token": "tok_ok"}})).send().await.expect(StatusCode::OK);
+    let info = world.get(&format!("/showtimes/{showtime}")).send().await.expect(StatusCode::OK);
+    let (event, venue) = (info["eventId"].as_str().unwrap(), info["venueId"].as_str().unwrap());
+    let own = world.organizer().await;
+    let other = world.gateway.organizer_token("Opera").await.unwrap().token;
+
+    let mut seen = BTreeSet::new();
+    // Only a key vouches for buyers: see `entry`.
+    for right in rights().into_iter().filter(|right| right.who == Who::House && right.path != "/api/v1/buyers") {
+        let path = right.path.replace("{showtime}", showtime).replace("{event}", event).replace("{venue}", venue);
+        let path = path
+            .replace("{order}", order["orderId"].as_str().unwrap())
+            .replace("{member}", &member)
+            .replace("{invitation}", &text(&invitation["invitationId"]))
+            .replace("{key}", &key)
+            .replace("{channel}", "press")
+            .replace("{step}", "house")
+            .replace("{kind}/{language}", "refund/en")
+            .replace("{endpoint}", if right.method == "DELETE" { &spare.id } else { &kept.id })
+            .replace("{delivery}", &text(&delivery["deliveryId"]));
+        assert!(!path.contains('{'), "{path}: no value for this path parameter");
+        let name = format!("{} {}", right.method, right.path);
+        let ask = async |token: Option<&str>| {
+            let mut call = world.plain(right.method, &path);
+            if let Some(token) = token {
+                call = call.token(token).key(&format!("{name} {}", &token[token.len() - 8..]));
+            }
+            if right.method == "POST" && path.starts_with("/organiser") {
+                let form = "key=1&order=pause&rate=5&inside=5&text=Hello&do=on";
+                let call = call.header("content-type", "application/x-www-form-urlencoded");
+                return call.body(form).send().await.status;
+            }
+            match body_of(&right, event, venue, &hook) {
+                Value::Null => call.send().await.status,
+                body => call.json(body).send().await.status,
+            }
+        };
+        assert_eq!(ask(None).await, StatusCode::UNAUTHORIZED, "{name} without a token");
+        assert_eq!(ask(Some(&guest)).await, StatusCode::FORBIDDEN, "{name} as a guest");
+        // Paths without an id create something new, or list the caller's own.
+        let status = ask(Some(&other)).await;
+        if right.path.replace("{kind}/{language}", "").contains('{') || path.ends_with("/showtimes") {
+            assert!(
+                [StatusCode::FORBIDDEN, StatusCode::NOT_FOUND].contains(&status),
+                "{name} of another house: {status}"
+            );
+        }
+        let status = ask(Some(&own)).await;
+        assert!(
+            ![StatusCode::UNAUTHORIZED, StatusCode::FORBIDDEN, StatusCode::NOT_FOUND].contains(&status),
+            "{name}: {status}"
+        );
+        seen.insert(name);
+    }
+    assert!(seen.len() >= 20, "{seen:?}");
+
+    let mut opera = signed_in(world, "Opera").await;
+    assert!(!opera.open("/organiser").await.expect(200, "evenings").says("Hamlet"));
+    assert_eq!(opera.open(&format!("/organiser/showtimes/{showtime}")).await.status, 403);
+}

@@ -1,0 +1,198 @@
+//! Signing in at other services: a real issuer of OpenID Connect, and a fake of GitHub. And programs that sign people in here.
+
+use crate::support::World;
+use crate::support::browser::Browser;
+use crate::support::identity::PASSWORD;
+use crate::support::notifications::{Post, has};
+use crate::support::shop::{SITE, text};
+use axum::routing::{get, post};
+use axum::{Json, Router};
+use jsonwebtoken::jwk::JwkSet;
+use jsonwebtoken::{Algorithm, DecodingKey, Validation};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use vestibule_auth::provider::{self, challenge_of};
+use vestibule_servers::Issuer;
+
+fn with_providers(world: &World, settings: &str) -> World {
+    world.another_gateway_that(|gateway| gateway.with_sign_in_providers(provider::read(settings).unwrap()))
+}
+
+fn parameters(url: &str) -> BTreeMap<String, String> {
+    form_urlencoded::parse(url.rsplit('?').next().unwrap().as_bytes()).into_owned().collect()
+}
+
+/// Where the browser is sent to sign in.
+async fn leave(browser: &mut Browser<'_>, name: &str) -> String {
+    let page = browser.ask("GET", &format!("/account/with/{name}"), String::new()).await;
+    page.headers.get("location").unwrap_or_else(|| panic!("{}", page.html)).to_str().unwrap().to_owned()
+}
+
+/// A new browser that has been at the issuer, and is back.
+async fn back_from<'a>(world: &'a World, issuer: &Issuer, name: &str, subject: &str) -> Browser<'a> {
+    let mut browser = Browser::new(world);
+    let back = issuer.sign_in(&leave(&mut browser, name).await, subject).await;
+    browser.open(back.strip_prefix(SITE).unwrap()).await;
+    browser
+}
+
+async fn account(browser: &mut Browser<'_>) -> Value {
+    serde_json::from_str(&browser.ask("GET", "/api/v1/account", String::new()).await.html).unwrap()
+}
+
+async fn by_password<'a>(world: &'a World, email: &str) -> Browser<'a> {
+    let mut browser = Browser::new(world);
+    browser.open("/account/sign-in").await;
+    send(&mut browser, &[("email", email), ("password", PASSWORD)]).await;
+    browser
+}
+
+/// Sends a form to the address of the page.
+async fn send(browser: &mut Browser<'_>, typed: &[(&str, &str)]) {
+    let key = browser.page.html.split("name=\"key\" value=\"").nth(1).unwrap().split('"').next().unwrap();
+    let body = form_urlencoded::Serializer::new(String::new()).append_pair("key", key).extend_pairs(typed).finish();
+    browser.send("POST", &browser.path.clone(), body).await;
+}
+
+#[tokio::test(start_paused = true)]
+#[ignore = "needs oidc-provider: just integration"]
+async fn buyers_and_staff_sign_in_at_a_real_issuer() {
+    let post = Post::open().await;
+    let (bob, staff) = (post.person("bob@example.org").await, post.world.organizer().await);
+    post.world.ok(&staff, "POST /invitations", json!({"email": "bob@example.org", "role": "staff"})).await;
+    let invitation = json!({"token": post.link("bob@example.org", "/invitations").await});
+    post.world.ok(&bob.token, "POST /account/memberships", invitation).await;
+    // The issuer takes real time.
+    tokio::time::resume();
+    let back = ["club", "house"].map(|name| format!("{SITE}/account/with/{name}/back"));
+    let Some(issuer) = Issuer::start(&back).await else { return };
+    let (client, house) = (issuer.settings(), post.house().await);
+    let settings =
+        format!("[providers.club]\n{client}[providers.house]\n{client}organisation = '{house}'\ntwo_factors = true");
+    let (world, other) = (with_providers(&post.world, &settings), with_providers(&post.world, &settings));
+
+    // The answer counts at any gateway, once, and only in the browser that has left.
+    let (mut ann, mut stranger) = (Browser::new(&world), Browser::new(&world));
+    let back = issuer.sign_in(&leave(&mut ann, "club").await, "ann").await;
+    let back = back.strip_prefix(SITE).unwrap();
+    leave(&mut stranger, "club").await;
+    has(&stranger.open(back).await.html, &["You were not signed in"]);
+    has(&ann.at(&world).open(&back.replace("iss=http", "iss=https")).await.html, &["You were not signed in"]);
+    let mut there = ann.at(&other);
+    there.open(back).await;
+    let first = account(&mut there).await;
+    assert_eq!((&first["email"], &first["emailConfirmed"]), (&json!("ann@example.org"), &json!(true)), "{first}");
+    has(&ann.open(back).await.html, &["You were not signed in"]);
+
+    // An account is issuer and subject, never the address.
+    assert_eq!(account(&mut back_from(&world, &issuer, "club", "ann").await).await["userId"], first["userId"]);
+    has(&back_from(&world, &issuer, "club", "ann-2").await.page.html, &["There is already an account"]);
+    let unverified = account(&mut back_from(&world, &issuer, "club", "unverified").await).await;
+    assert!(unverified["userId"].is_string() && unverified["email"].is_null(), "{unverified}");
+
+    // A sale for its subjects.
+    let show = world.open_sale("fifo").await;
+    let gate = json!({"admits": "provider", "provider": "club"});
+    world.ok(&world.organizer().await, &format!("PATCH /showtimes/{show}/entry"), gate).await;
+    assert_eq!(world.result(&bob.token, &format!("POST /showtimes/{show}/queue/entries")).await, "not_eligible");
+    let page = format!("/showtimes/{show}");
+    there.open(&page).await;
+    there.submit(&format!("{page}/join"), &[]).await;
+    assert!(!there.path.ends_with("/entry") && there.page.status == 200, "{}", there.page.html);
+
+    // The provider of a house signs in its members only, after they have joined it to their account.
+    for subject in ["ann", "bob"] {
+        has(&back_from(&world, &issuer, "house", subject).await.page.html, &["You are not in a team"]);
+    }
+    let mut browser = by_password(&world, "bob@example.org").await;
+    browser.open("/account").await;
+    send(&mut browser, &[("do", "link"), ("id", "house")]).await;
+    let back = issuer.sign_in(&browser.page.link("http://127.0.0.1"), "bob").await;
+    browser.open(back.strip_prefix(SITE).unwrap()).await;
+    back_from(&world, &issuer, "house", "bob").await.open("/account/work").await.expect(200, "evenings");
+}
+
+#[tokio::test]
+async fn github_says_by_its_api_who_somebody_is() {
+    // The fake's code is the challenge of PKCE, so that it need not remember one.
+    let token = async |body: String| {
+        let form = parameters(&body);
+        let is_right = form["code"] == challenge_of(&form["code_verifier"]) && form["client_secret"] == "secret";
+        Json(if is_right { json!({"access_token": "gho_1"}) } else { json!({"error": "bad_verification_code"}) })
+    };
+    let answer = |body: Value| {
+        get(move |headers: http::HeaderMap| async move {
+            assert!(headers["authorization"] == "Bearer gho_1" && headers.contains_key("user-agent"));
+            Json(body)
+        })
+    };
+    let emails = [("old@example.org", false), ("ann@example.org", true)];
+    let emails = emails.map(|(email, primary)| json!({"email": email, "primary": primary, "verified": true}));
+    let github = Router::new()
+        .route("/login/oauth/access_token", post(token))
+        .route("/api/v3/user", answer(json!({"id": 7, "login": "ann", "name": null, "email": null})))
+        .route("/api/v3/user/emails", answer(json!(emails)));
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    tokio::spawn(axum::serve(listener, github).into_future());
+    let settings =
+        format!("[providers.hub]\ngithub = true\nissuer = '{url}'\nclient_id = 'id'\nclient_secret = 'secret'");
+    let world = with_providers(&World::new(), &settings);
+
+    let mut browser = Browser::new(&world);
+    let asked = parameters(&leave(&mut browser, "hub").await);
+    let back = |code: &str| format!("/account/with/hub/back?state={}&code={code}", asked["state"]);
+    has(&browser.at(&world).open(&back("wrong")).await.html, &["You were not signed in"]);
+    browser.open(&back(&asked["code_challenge"])).await;
+    let account = account(&mut browser).await;
+    assert_eq!([&account["email"], &account["name"]], ["ann@example.org", "ann"], "{account}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_program_learns_who_somebody_is_once_and_can_check_it() {
+    const BACK: &str = "https://shop.example/back";
+    let post = Post::open().await;
+    let (world, ann) = (&post.world, post.person("ann@example.org").await);
+    let (id, key) = post.api_key(json!({"scopes": ["openid"], "redirectUris": [BACK]})).await;
+    let found = world.plain("GET", "/.well-known/openid-configuration").send().await.json();
+    let path = |name: &str| text(&found[name]).strip_prefix(SITE).unwrap().to_owned();
+    let ask = |back: &str| {
+        let (path, challenge) = (path("authorization_endpoint"), challenge_of("verifier"));
+        format!(
+            "{path}?response_type=code&scope=openid+email&client_id={id}&redirect_uri={back}&state=s&nonce=n\
+             &code_challenge={challenge}&code_challenge_method=S256"
+        )
+    };
+    let mut browser = by_password(world, "ann@example.org").await;
+    assert!((400..500).contains(&browser.open(&ask(&format!("{BACK}/"))).await.status));
+    browser.open(&ask(BACK)).await;
+    send(&mut browser, &[]).await;
+    let back = parameters(&browser.page.link(BACK));
+    assert_eq!([&back["state"], &back["iss"]], ["s", SITE]);
+
+    let exchange = async |verifier: &str| {
+        let form = format!(
+            "grant_type=authorization_code&client_id={id}&client_secret={key}&redirect_uri={BACK}&code={}&code_verifier={verifier}",
+            back["code"]
+        );
+        let call = world.plain("POST", &path("token_endpoint"));
+        call.header("content-type", "application/x-www-form-urlencoded").body(form).send().await.json()
+    };
+    let [wrong, tokens, again] = [exchange("other").await, exchange("verifier").await, exchange("verifier").await];
+    assert_eq!([&wrong["error"], &again["error"]], ["invalid_grant"; 2]);
+
+    let keys: JwkSet = serde_json::from_value(world.plain("GET", &path("jwks_uri")).send().await.json()).unwrap();
+    let (id_token, mut rules) = (text(&tokens["id_token"]), Validation::new(Algorithm::RS256));
+    let signer = keys.find(&jsonwebtoken::decode_header(&id_token).unwrap().kid.unwrap()).unwrap();
+    rules.set_audience(&[&id]);
+    rules.set_issuer(&[SITE]);
+    rules.validate_exp = false;
+    let claims =
+        jsonwebtoken::decode::<Value>(&id_token, &DecodingKey::from_jwk(signer).unwrap(), &rules).unwrap().claims;
+    assert_eq!([&claims["sub"], &claims["nonce"], &claims["email"]], [&*ann.id, "n", "ann@example.org"]);
+    let access = text(&tokens["access_token"]);
+    assert_eq!(world.ok(&access, "GET /auth/userinfo", Value::Null).await["sub"], ann.id);
+    for token in [&access, &id_token] {
+        assert_eq!(world.result(token, "GET /account").await, "invalid_token");
+    }
+}

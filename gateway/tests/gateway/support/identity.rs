@@ -1,0 +1,153 @@
+//! People with accounts, and the staff of the house.
+
+use super::notifications::Post;
+use super::shop::{SECOND, text};
+use super::{Answer, World};
+use http::StatusCode;
+use serde_json::{Value, json};
+use vestibule_cluster::seams::Clock;
+use vestibule_engine::{DirectoryCommand, Envelope, GroupId, StaffCommand, TeamChange, codec};
+use vestibule_auth::totp;
+
+pub const PASSWORD: &str = "plums ripen in october";
+const APP: &[u8; 20] = b"12345678901234567890";
+
+/// Whether a command only writes the audit log.
+pub fn is_of_log(group: GroupId, envelope: &[u8]) -> bool {
+    let command = || codec::decode::<Envelope<DirectoryCommand>>(envelope).unwrap().command;
+    let is_it =
+        |ask: &StaffCommand| matches!(ask, StaffCommand::Team(_, _, TeamChange::Begin(..) | TeamChange::Conclude(..)));
+    group == GroupId::DIRECTORY && matches!(command(), DirectoryCommand::Staff(ask) if is_it(&ask))
+}
+
+/// The tokens of a session.
+#[derive(Clone)]
+pub struct Person {
+    pub id: String,
+    pub token: String,
+    pub refresh: String,
+}
+
+impl Person {
+    pub fn of(body: &Value) -> Self {
+        Self {
+            id: text(&body["user"]["userId"]),
+            token: text(&body["accessToken"]),
+            refresh: text(&body["refreshToken"]),
+        }
+    }
+}
+
+impl World {
+    /// A call such as `POST /auth/login`. The token may be empty, and the body null.
+    pub async fn api(&self, token: &str, call: &str, body: Value) -> Answer {
+        let (method, path) = call.split_once(' ').unwrap();
+        let mut call = self.plain(method, &format!("/api/v1{path}"));
+        if !token.is_empty() {
+            call = call.token(token);
+        }
+        if ["/holds", "/orders", "/payments", "/refunds"].iter().any(|end| path.ends_with(end)) {
+            call = call.key(&vestibule_cluster::seams::IdSource::draw(&*self.ids).to_string());
+        }
+        if body.is_null() { call.send().await } else { call.json(body).send().await }
+    }
+
+    /// The same for a call that has to succeed.
+    pub async fn ok(&self, token: &str, call: &str, body: Value) -> Value {
+        let answer = self.api(token, call, body).await;
+        assert!(answer.status.is_success(), "{call}: {}", String::from_utf8_lossy(&answer.body));
+        if answer.body.is_empty() { Value::Null } else { answer.json() }
+    }
+
+    /// The code of the problem of a call without a body, or its status if it succeeds.
+    pub async fn result(&self, token: &str, call: &str) -> String {
+        let answer = self.api(token, call, Value::Null).await;
+        if answer.status.is_success() { answer.status.as_str().to_owned() } else { answer.code() }
+    }
+
+    /// A showtime whose sale has opened.
+    pub async fn open_sale(&self, method: &str) -> String {
+        self.showtime(json!({"method": method, "opensAt": "2026-11-20T09:00:00Z"})).await
+    }
+
+    pub async fn log_in(&self, email: &str, password: &str) -> Answer {
+        self.api("", "POST /auth/login", json!({"email": email, "password": password})).await
+    }
+
+    /// Registers somebody who has this token so far.
+    pub async fn register(&self, before: &str, email: &str, password: &str) -> Person {
+        let name = format!("{} Example", email.split('@').next().unwrap());
+        Person::of(
+            &self
+                .api(before, "POST /auth/register", json!({"email": email, "password": password, "name": name}))
+                .await
+                .expect(StatusCode::CREATED),
+        )
+    }
+
+    /// What the authenticator of all tests shows in its next step.
+    pub async fn next_code(&self) -> String {
+        self.pass(30 * SECOND).await;
+        totp::at(APP, self.clock.now().0 / 30_000)
+    }
+
+    /// Sets that authenticator, and gives the recovery codes.
+    pub async fn add_authenticator(&self, person: &Person) -> Value {
+        let body = json!({"secret": totp::write_secret(APP), "code": self.next_code().await});
+        self.ok(&person.token, "POST /account/authenticator", body).await["recoveryCodes"].take()
+    }
+}
+
+impl Post {
+    /// The token of the link in the one mail that is new.
+    pub async fn link(&self, to: &str, path: &str) -> String {
+        let [mail] = self.mails().await;
+        assert_eq!(mail.to, to);
+        let rest = mail
+            .text
+            .split(&format!("https://tickets.example{path}/"))
+            .nth(1)
+            .unwrap_or_else(|| panic!("{}", mail.text));
+        rest.split(['?', '\n']).next().unwrap().to_owned()
+    }
+
+    /// Somebody with a confirmed address.
+    pub async fn person(&self, email: &str) -> Person {
+        let person = self.world.register("", email, PASSWORD).await;
+        self.world
+            .ok(&person.token, "POST /auth/confirm", json!({"token": self.link(email, "/account/confirm").await}))
+            .await;
+        person
+    }
+
+    pub async fn house(&self) -> String {
+        self.world.gateway.organizer_token(super::shop::HOUSE).await.unwrap().organisation.to_string()
+    }
+
+    /// A member with a second factor, and a token for the house.
+    pub async fn member(&self, email: &str, role: &str) -> Person {
+        let (person, world) = (self.person(email).await, &self.world);
+        world.ok(&world.organizer().await, "POST /invitations", json!({"email": email, "role": role})).await;
+        world
+            .ok(&person.token, "POST /account/memberships", json!({"token": self.link(email, "/invitations").await}))
+            .await;
+        world.add_authenticator(&person).await;
+        self.mails::<1>().await;
+        Person::of(
+            &world
+                .ok(
+                    "",
+                    "POST /auth/refresh",
+                    json!({"refreshToken": person.refresh, "organisationId": self.house().await}),
+                )
+                .await,
+        )
+    }
+
+    /// An API key of the house with these members besides a name and an end: its id, and its text.
+    pub async fn api_key(&self, mut body: Value) -> (String, String) {
+        (body["name"], body["expiresAt"]) = ("Shop".into(), "2027-01-01T00:00:00Z".into());
+        let made = self.world.ok(&self.world.organizer().await, "POST /api-keys", body).await;
+        (text(&made["keyId"]), text(&made["key"]))
+    }
+}

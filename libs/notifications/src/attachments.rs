@@ -1,0 +1,95 @@
+//! The files of an order: its tickets as PDF, its entry codes as pictures, and its show for a calendar.
+
+use crate::error::LetterError;
+use crate::booking_details::{Facts, Ticket};
+use vestibule_documents::{Appointment, Sheets};
+
+/// A file with the name under which it is saved.
+#[derive(Debug, Clone)]
+pub struct File {
+    /// Only ASCII letters, digits, hyphens and a dot.
+    pub name: String,
+    /// Its media type.
+    pub media_type: &'static str,
+    /// What it has.
+    pub bytes: Vec<u8>,
+}
+
+/// The name by which a mail refers to the picture of its ticket with this index.
+pub(crate) fn picture_name(index: usize) -> String {
+    format!("ticket-{}.png", index + 1)
+}
+
+impl Facts {
+    /// The valid tickets, a page each. It takes some milliseconds for each, so it belongs on a thread that may block.
+    pub fn pdf(&self) -> Result<File, LetterError> {
+        let (words, count) = (self.words(), self.tickets.len().to_string());
+        let ticket = |(index, ticket): (usize, &Ticket)| {
+            let facts = [("pass-name", &self.name), ("price", &ticket.price), ("order", &self.number)];
+            vestibule_documents::Ticket {
+                count: words.say("pass-count", &[("index", &(index + 1).to_string()), ("count", &count)]),
+                place: ticket.mark.iter().fold(ticket.place.clone(), |place, mark| format!("{place} ({mark})")),
+                facts: facts.into_iter().filter_map(|(id, value)| Some((words.word(id), value.clone()?))).collect(),
+                code: ticket.code.clone(),
+                code_text: words.say("pass-code", &[("seat", &ticket.place)]),
+            }
+        };
+        let notes =
+            [Some(words.word("letter-paper-how")), self.house.text("returns").map(str::to_owned), self.questions()];
+        let sheets = Sheets {
+            language: self.language.code().to_owned(),
+            title: words.say("letter-paper-title", &[("show", &self.show.title), ("date", &self.date())]),
+            house: self.house.name.clone(),
+            colour: self.house.colour,
+            show: self.show.title.clone(),
+            when: self.date(),
+            lines: self.doors().into_iter().chain([self.show.place.clone()]).collect(),
+            tickets: self.tickets.iter().enumerate().map(ticket).collect(),
+            notes: notes.into_iter().flatten().collect(),
+            made_at_millis: self.now.0,
+        };
+        let bytes = vestibule_documents::pdf(&sheets).map_err(LetterError::unmade)?;
+        Ok(File { name: self.pdf_name(), media_type: "application/pdf", bytes })
+    }
+
+    /// The show for a calendar. It has no link to the tickets, since people share their calendars.
+    pub fn calendar(&self) -> File {
+        let lines = self.doors().into_iter().chain(self.tickets.iter().map(|ticket| ticket.place.clone()));
+        let order = self.number.iter().map(|number| format!("{} {number}", self.words().word("order")));
+        let appointment = Appointment {
+            uid: self.show.uid.clone(),
+            sequence: self.show.sequence,
+            stamp_millis: self.now.0,
+            starts_millis: self.show.starts_at.0,
+            minutes: self.show.length,
+            title: self.show.title.clone(),
+            location: self.show.place.clone(),
+            description: lines.chain(order).collect::<Vec<_>>().join("\n"),
+            url: String::new(),
+            is_canceled: self.show.is_canceled,
+        };
+        let (name, bytes) = (self.calendar_name(), vestibule_documents::calendar(&appointment).into_bytes());
+        File { name, media_type: "text/calendar", bytes }
+    }
+
+    /// The codes of the first so many tickets.
+    pub(crate) fn pictures(&self, count: usize) -> Result<Vec<File>, LetterError> {
+        let picture = |(index, ticket): (usize, &Ticket)| {
+            let bytes = vestibule_documents::code_png(&ticket.code).map_err(LetterError::unmade)?;
+            Ok(File { name: picture_name(index), media_type: "image/png", bytes })
+        };
+        self.tickets.iter().take(count).enumerate().map(picture).collect()
+    }
+
+    pub(crate) fn pdf_name(&self) -> String {
+        self.file_name("letter-file-tickets", "pdf")
+    }
+
+    pub(crate) fn calendar_name(&self) -> String {
+        self.file_name("letter-file-calendar", "ics")
+    }
+
+    fn file_name(&self, id: &str, ending: &str) -> String {
+        format!("{}-{}.{ending}", self.words().word(id), self.number.as_deref().unwrap_or_default())
+    }
+}

@@ -1,0 +1,191 @@
+//! All that a letter or a ticket says, in the buyer's language. From here on nothing is asked of the cluster.
+
+use crate::organisation::House;
+use crate::passes::{Pass, Spot};
+use crate::reader::{Bill, Stage};
+use crate::seats;
+use std::sync::Arc;
+use vestibule_engine::{BoughtView, Money, Timestamp};
+use vestibule_web::views::{self, Moment, SeatKind};
+use vestibule_web::{Language, Words};
+
+/// A show, and what somebody has of it.
+#[derive(Debug, Clone)]
+pub struct Facts {
+    pub(crate) house: Arc<House>,
+    pub(crate) language: Language,
+    pub(crate) now: Timestamp,
+    pub(crate) show: Show,
+    /// The buyer's.
+    pub(crate) name: Option<String>,
+    /// The number of the order as people say it.
+    pub(crate) number: Option<String>,
+    /// What the order has cost, if it is paid.
+    pub(crate) paid: Option<String>,
+    /// Those that are valid.
+    pub(crate) tickets: Vec<Ticket>,
+    /// Where the tickets are, or the place in the queue.
+    pub(crate) link: String,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct Show {
+    pub(crate) title: String,
+    pub(crate) starts_at: Timestamp,
+    pub(crate) zone: Option<String>,
+    /// How many minutes before the start the doors open, and how many the show lasts.
+    pub(crate) doors: Option<u32>,
+    pub(crate) length: Option<u32>,
+    pub(crate) venue: String,
+    /// The venue with its address and city.
+    pub(crate) place: String,
+    /// The start before its last move, and when that was made.
+    pub(crate) moved: Option<(Timestamp, Timestamp)>,
+    /// Why it has moved, or was called off.
+    pub(crate) reason: String,
+    pub(crate) is_canceled: bool,
+    /// What calendars know it by, and how often it has changed.
+    pub(crate) uid: String,
+    pub(crate) sequence: u32,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct Ticket {
+    pub(crate) place: String,
+    /// That it is a wheelchair space or a companion seat.
+    pub(crate) mark: Option<String>,
+    pub(crate) price: Option<String>,
+    pub(crate) code: String,
+}
+
+impl Show {
+    pub(crate) fn of(bill: &Bill, uid: String) -> Self {
+        let (billing, cancellation) = (&bill.billing, bill.particulars.cancellation.as_ref());
+        let number = |name| bill.event.get(name)?.parse().ok().filter(|minutes| *minutes > 0);
+        let place = [Some(&billing.venue.name), bill.venue.get("address"), Some(&billing.venue.city)];
+        let place: Vec<&str> =
+            place.into_iter().flatten().map(String::as_str).filter(|part| !part.is_empty()).collect();
+        let reason = cancellation.map(|it| &it.reason).or(billing.moved.as_ref().map(|moved| &moved.reason));
+        Self {
+            title: bill.title.clone(),
+            starts_at: billing.starts_at,
+            zone: billing.venue.time_zone.clone(),
+            doors: number("doorsMinutes"),
+            length: number("lengthMinutes"),
+            venue: billing.venue.name.clone(),
+            place: place.join(", "),
+            moved: billing.moved.as_ref().map(|moved| (moved.before, moved.at)),
+            reason: reason.cloned().unwrap_or_default(),
+            is_canceled: cancellation.is_some(),
+            uid,
+            sequence: u32::try_from(bill.version).unwrap_or(u32::MAX / 2) + u32::from(cancellation.is_some()),
+        }
+    }
+}
+
+/// An amount as a language writes it.
+pub(crate) fn money(amount: Money, language: Language) -> String {
+    Words::of(language).money(&views::Money { amount: amount.amount, currency: amount.currency.to_string() })
+}
+
+/// The valid ones of an order's passes, in the order of its page.
+pub(crate) fn tickets(
+    mut passes: Vec<Pass>,
+    bought: &BoughtView,
+    stage: &Stage,
+    bill: &Bill,
+    language: Language,
+) -> Vec<Ticket> {
+    let (Stage { map, index, .. }, words) = (stage, Words::of(language));
+    let seat_of = |pass: &Pass| if let Spot::Seat(seat) = pass.spot { Some(seat) } else { None };
+    passes.sort_by_cached_key(|pass| seat_of(pass).map(|seat| seats::listed_at(map, index, seat)));
+    let ticket = |pass: Pass| {
+        let (place, category) = match pass.spot {
+            Spot::Seat(seat) => (words.seat(&seats::name_of(map, index, seat)?), index.category(seat)?),
+            Spot::InArea(area, _) => map.area(area).map(|area| (area.name.clone(), area.category))?,
+        };
+        let kind = seat_of(&pass).and_then(|seat| seats::kind_of(map, index, seat));
+        let mark = kind
+            .map(|kind| words.word(if kind == SeatKind::Wheelchair { "pass-wheelchair" } else { "pass-companion" }));
+        let price = bill.particulars.prices_of(bought.order.hold).get(usize::from(category.0));
+        Some(Ticket { place, mark, price: price.map(|price| money(*price, language)), code: pass.code? })
+    };
+    passes.into_iter().filter_map(ticket).collect()
+}
+
+impl Facts {
+    /// Made-up facts, with which an organiser sees what a mail looks like. Their codes open no door.
+    pub fn sample(house: Arc<House>, language: Language, now: Timestamp, link: String) -> Self {
+        const DAY: u64 = 24 * 60 * 60 * 1_000;
+        let (words, starts_at) = (Words::of(language), Timestamp((now.0 / DAY + 30) * DAY + DAY / 48 * 39));
+        let euros = |amount| words.money(&views::Money { amount, currency: "EUR".to_owned() });
+        let ticket = |seat: &str| {
+            let name = views::SeatName {
+                section: words.word("letter-sample-section"),
+                row: "H".to_owned(),
+                seat: seat.to_owned(),
+            };
+            Ticket {
+                place: words.seat(&name),
+                mark: None,
+                price: Some(euros(4_500)),
+                code: format!("SAMPLE TICKET {seat}"),
+            }
+        };
+        let show = Show {
+            title: words.word("letter-sample-show"),
+            starts_at,
+            zone: Some("UTC".to_owned()),
+            doors: Some(60),
+            length: Some(150),
+            venue: words.word("letter-sample-venue"),
+            place: words.word("letter-sample-venue"),
+            moved: None,
+            reason: String::new(),
+            is_canceled: false,
+            uid: "sample".to_owned(),
+            sequence: 0,
+        };
+        let (name, number, paid) =
+            (Some(words.word("letter-sample-name")), Some("1-0001".to_owned()), Some(euros(9_000)));
+        Self { house, language, now, show, name, number, paid, tickets: vec![ticket("7"), ticket("8")], link }
+    }
+
+    /// Whether there is a ticket that is valid.
+    pub fn has_tickets(&self) -> bool {
+        !self.tickets.is_empty()
+    }
+
+    /// The same without name and prices, for a gift.
+    pub fn into_gift(mut self) -> Self {
+        self.name = None;
+        self.tickets.iter_mut().for_each(|ticket| ticket.price = None);
+        self
+    }
+
+    pub(crate) fn words(&self) -> Words {
+        Words::of(self.language)
+    }
+
+    /// A time in the zone of the venue.
+    pub(crate) fn moment(&self, at: Timestamp) -> Moment {
+        Moment { millis: i64::try_from(at.0).unwrap_or(i64::MAX), zone: self.show.zone.clone() }
+    }
+
+    /// When the show begins.
+    pub(crate) fn date(&self) -> String {
+        self.words().date(&self.moment(self.show.starts_at))
+    }
+
+    /// When the doors open, as a sentence.
+    pub(crate) fn doors(&self) -> Option<String> {
+        let at = Timestamp(self.show.starts_at.0.saturating_sub(u64::from(self.show.doors?) * 60_000));
+        Some(self.words().say("letter-doors", &[("clock", &self.words().clock(&self.moment(at)))]))
+    }
+
+    /// How to reach the house, as a sentence.
+    pub(crate) fn questions(&self) -> Option<String> {
+        let ways: Vec<_> = ["email", "phone"].into_iter().filter_map(|way| self.house.text(way)).collect();
+        (!ways.is_empty()).then(|| self.words().say("letter-questions", &[("ways", &ways.join(", "))]))
+    }
+}

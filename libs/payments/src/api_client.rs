@@ -1,0 +1,170 @@
+//! Calls to a service: sent within its limits, and repeated while that may help.
+
+use crate::ProviderError;
+use crate::rate_limit::Pace;
+use bytes::Bytes;
+use futures::future::BoxFuture;
+use http::{HeaderMap, HeaderName, HeaderValue, Method};
+use serde::de::DeserializeOwned;
+use std::sync::Arc;
+use std::time::Duration;
+use vestibule_outbound::{Address, Outbound};
+
+/// The pauses between the tries of a call.
+const PAUSES: [Duration; 3] = [Duration::from_millis(500), Duration::from_secs(1), Duration::from_secs(2)];
+
+/// Carries calls to a service. [`Outbound`] does it over the network.
+pub trait Transport: Send + Sync + 'static {
+    /// Sends a request. An error says why there is no answer; the service may have got the request all the same.
+    fn send(
+        &self,
+        method: Method,
+        url: String,
+        headers: HeaderMap,
+        body: Bytes,
+    ) -> BoxFuture<'_, Result<Reply, String>>;
+}
+
+/// What a service has answered.
+#[derive(Debug, Clone, Default)]
+pub struct Reply {
+    /// The HTTP status.
+    pub status: u16,
+    /// The headers.
+    pub headers: HeaderMap,
+    /// The body.
+    pub body: Bytes,
+}
+
+impl Transport for Outbound {
+    fn send(
+        &self,
+        method: Method,
+        url: String,
+        headers: HeaderMap,
+        body: Bytes,
+    ) -> BoxFuture<'_, Result<Reply, String>> {
+        Box::pin(async move {
+            let address = Address::of_operator(&url).map_err(|error| error.to_string())?;
+            let answer = Self::send(self, method, &address, headers, body).await.map_err(|error| error.to_string())?;
+            Ok(Reply { status: answer.status, headers: answer.headers, body: answer.body })
+        })
+    }
+}
+
+/// One call.
+pub(crate) struct Call {
+    /// The name under which the service counts it.
+    pub(crate) endpoint: &'static str,
+    pub(crate) method: Method,
+    pub(crate) path: String,
+    /// Its idempotency key.
+    pub(crate) key: Option<String>,
+    pub(crate) body: String,
+}
+
+impl Call {
+    pub(crate) fn get(endpoint: &'static str, path: String) -> Self {
+        Self { endpoint, method: Method::GET, path, key: None, body: String::new() }
+    }
+
+    pub(crate) fn post(endpoint: &'static str, path: String, key: Option<String>, body: String) -> Self {
+        Self { endpoint, method: Method::POST, path, key, body }
+    }
+}
+
+/// The way to one account of a service.
+pub(crate) struct Wire {
+    pub(crate) transport: Arc<dyn Transport>,
+    pub(crate) base: String,
+    /// Those of every call, the key of the account among them.
+    pub(crate) headers: HeaderMap,
+    pub(crate) pace: Pace,
+    /// Finds the reason in the body of an error.
+    pub(crate) reason: fn(&serde_json::Value) -> Option<&str>,
+}
+
+impl Wire {
+    /// Makes a call, and reads its answer. `None` if there is nothing at its path.
+    pub(crate) async fn find<T: DeserializeOwned>(&self, call: Call) -> Result<Option<T>, ProviderError> {
+        let reply = self.insist(&call).await?;
+        let reason = || {
+            let body = serde_json::from_slice(&reply.body).unwrap_or_default();
+            let reason: String = (self.reason)(&body).unwrap_or_default().chars().take(300).collect();
+            format!("{} {reason}", reply.status)
+        };
+        match reply.status {
+            200..300 => serde_json::from_slice(&reply.body)
+                .map(Some)
+                .map_err(|error| ProviderError::NoAnswer(format!("its answer cannot be read: {error}"))),
+            // The reason may quote the key.
+            401 | 403 => Err(ProviderError::BadKey(reply.status.to_string())),
+            404 => Ok(None),
+            _ if is_too_soon(&reply) => Err(ProviderError::TooSoon),
+            429 => Err(ProviderError::Busy),
+            400 | 402 | 410 | 422 => Err(ProviderError::Refused(reason())),
+            _ => Err(ProviderError::NoAnswer(reason())),
+        }
+    }
+
+    /// The same for something that must be there. If it is not, the account is another one than before.
+    pub(crate) async fn ask<T: DeserializeOwned>(&self, call: Call) -> Result<T, ProviderError> {
+        self.find(call).await?.ok_or_else(|| ProviderError::BadKey("404: this account does not have it".to_owned()))
+    }
+
+    async fn insist(&self, call: &Call) -> Result<Reply, ProviderError> {
+        let mut headers = self.headers.clone();
+        if let Some(key) = call.key.as_deref().and_then(|key| HeaderValue::from_str(key).ok()) {
+            headers.insert(HeaderName::from_static("idempotency-key"), key);
+        }
+        let (url, body) = (format!("{}{}", self.base, call.path), Bytes::from(call.body.clone()));
+        let mut pauses = PAUSES.iter();
+        loop {
+            self.pace.wait(call.endpoint).await?;
+            let reply = self.transport.send(call.method.clone(), url.clone(), headers.clone(), body.clone()).await;
+            match pauses.next().filter(|_| reply.as_ref().map_or(true, may_pass)) {
+                Some(pause) => tokio::time::sleep(*pause).await,
+                None => return reply.map_err(ProviderError::NoAnswer),
+            }
+        }
+    }
+}
+
+/// Whether the same call may get another answer.
+fn may_pass(reply: &Reply) -> bool {
+    match reply.headers.get("stripe-should-retry") {
+        Some(advice) => advice == "true",
+        None => matches!(reply.status, 409 | 429 | 500..) && !is_too_soon(reply),
+    }
+}
+
+/// Mollie refuses a second refund of the same amount from one payment for an hour. Only the words tell this from a key in use.
+fn is_too_soon(reply: &Reply) -> bool {
+    reply.status == 409 && String::from_utf8_lossy(&reply.body).to_lowercase().contains("duplicate refund")
+}
+
+/// The headers of an account whose key is a bearer token. No log shows the key.
+pub(crate) fn headers(key: &str, others: &[(&'static str, &str)]) -> Result<HeaderMap, http::Error> {
+    let mut bearer = HeaderValue::from_str(&format!("Bearer {key}"))?;
+    bearer.set_sensitive(true);
+    let mut headers = HeaderMap::from_iter([(http::header::AUTHORIZATION, bearer)]);
+    for (name, value) in others {
+        headers.insert(HeaderName::from_static(name), HeaderValue::from_str(value)?);
+    }
+    Ok(headers)
+}
+
+/// Whether a name of a service can stand in a path, and in the engine.
+pub(crate) fn is_reference(text: &str) -> bool {
+    let is_plain = text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-".contains(&byte));
+    is_plain && (1..=vestibule_engine::REFERENCE_LEN_MAX).contains(&text.len())
+}
+
+/// The start of a payment on a service's page, if it can be used. Buyers are sent there.
+pub(crate) fn away(reference: String, url: Option<String>) -> Result<crate::Begun, ProviderError> {
+    let is_page = |url: &String| Address::of_operator(url.split('#').next().unwrap_or_default()).is_ok();
+    match url.filter(|url| is_page(url) && url.len() <= vestibule_engine::URL_LEN_MAX) {
+        Some(url) if is_reference(&reference) => Ok(crate::Begun::Away { reference, url }),
+        _ => Err(ProviderError::Refused("it names no page on which to pay".to_owned())),
+    }
+}

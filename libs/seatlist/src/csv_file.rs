@@ -1,0 +1,73 @@
+//! CSV and similar files: the encoding, and what separates the cells.
+
+use crate::columns::Columns;
+use crate::line::{COLUMNS_MAX, Cell, Line};
+use crate::parser::{HEADER_WITHIN, Listing, SeatList};
+use csv::{ReaderBuilder, StringRecord};
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+
+/// What may separate the cells, the likeliest first.
+const DELIMITERS: [u8; 4] = [b';', b',', b'\t', b'|'];
+/// A cell with more text than this has a quotation mark too many.
+const CELL_LEN_MAX: usize = 10_000;
+
+pub(crate) fn read(file: &[u8], mut listing: Listing) -> Result<SeatList, String> {
+    let encoding = encoding(file);
+    let (text, _, _) = encoding.decode(file);
+    // All line ends become the same, because lines are counted by them.
+    let text = text.replace("\r\n", "\n").replace('\r', "\n");
+    let header = |delimiter| {
+        let lines = lines(&text, delimiter).take(HEADER_WITHIN).filter_map(Result::ok);
+        lines.filter_map(|line| Columns::find(&line, &[])).map(|columns| columns.understood()).max().unwrap_or_default()
+    };
+    // If several find as many columns, the first of them wins.
+    let delimiter = DELIMITERS.into_iter().rev().max_by_key(|&delimiter| header(delimiter)).unwrap_or(b';');
+    let foreign = text.split(|letter: char| !letter.is_alphanumeric()).find(|word| !word.is_ascii());
+    if let Some(word) = foreign.filter(|_| encoding == WINDOWS_1252) {
+        let word: String = word.chars().take(40).collect();
+        listing.warn_of_file(&format!(
+            "is not UTF-8, and was read as a Western European file: “{word}” is one of its words. If that is wrong, save it as UTF-8"
+        ));
+    }
+    listing.read(lines(&text, delimiter))
+}
+
+/// The encoding by its byte-order mark, or by where the zeros are. Without either it is UTF-8 if that is valid, and
+/// else what Western European Windows writes.
+fn encoding(file: &[u8]) -> &'static Encoding {
+    if let Some((encoding, _)) = Encoding::for_bom(file) {
+        return encoding;
+    }
+    let start = &file[..file.len().min(1_000)];
+    let zeros = |parity: usize| start.iter().skip(parity).step_by(2).filter(|&&byte| byte == 0).count();
+    match (zeros(0), zeros(1)) {
+        (0, odd) if odd * 4 > start.len() => UTF_16LE,
+        (even, 0) if even * 4 > start.len() => UTF_16BE,
+        _ if std::str::from_utf8(file).is_ok() => UTF_8,
+        _ => WINDOWS_1252,
+    }
+}
+
+/// The lines of a text whose lines end with `\n`.
+fn lines(text: &str, delimiter: u8) -> impl Iterator<Item = Result<Line, String>> {
+    let mut reader =
+        ReaderBuilder::new().delimiter(delimiter).has_headers(false).flexible(true).from_reader(text.as_bytes());
+    let mut record = StringRecord::new();
+    std::iter::from_fn(move || match reader.read_record(&mut record) {
+        Ok(false) => None,
+        Ok(true) => {
+            let number = record.position().map_or(0, |start| {
+                // The record begins with the empty lines above it.
+                let rest = text.as_bytes().iter().skip(start.byte() as usize);
+                start.line() + rest.take_while(|&&byte| byte == b'\n').count() as u64
+            });
+            if record.iter().any(|cell| cell.len() > CELL_LEN_MAX) {
+                return Some(Err(format!(
+                    "line {number}: a cell has more than {CELL_LEN_MAX} bytes; look for a single quotation mark"
+                )));
+            }
+            Some(Ok(Line { number, cells: record.iter().take(COLUMNS_MAX).map(Cell::of_text).collect() }))
+        }
+        Err(error) => Some(Err(error.to_string())),
+    })
+}

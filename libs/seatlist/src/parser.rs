@@ -1,0 +1,563 @@
+//! From lines to seats. A line takes what it leaves out from the line above, as people write lists.
+
+use crate::columns::{Columns, Field, plain};
+use crate::line::{Cell, Line};
+use crate::seat_names;
+use crate::prices::{self, Price};
+use std::collections::BTreeMap;
+use std::ops::Range;
+use vestibule_engine::plan::{
+    Answers, ExtraArea, ListedSeat, PlanProblems, Question, Remarks, chair, lay_out_with_areas,
+};
+use vestibule_engine::{AREA_CAPACITY_MAX, NAME_LEN_MAX, NUMBER_LEN_MAX, SEAT_KEPT_BACK, check_text};
+
+/// The most seats of a list.
+pub const SEATS_MAX: usize = 100_000;
+/// How many lines are searched for the one that names the columns.
+pub(crate) const HEADER_WITHIN: usize = 50;
+/// The words that a line of sums begins with.
+const SUMS: &str = "total totals sum subtotal summe gesamt gesamtsumme zwischensumme insgesamt anzahl totale suma";
+
+const WITH_I_AND_O: &str = "the span includes I or O: if the house has no such letter, write it like “A-H, J-N”";
+
+/// What was read from a seat list.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct SeatList {
+    /// The plan of the venue, as seating-plan JSON. If there are problems, it has only the seats that were understood.
+    pub plan: String,
+    /// Prices by category, in the order of the list.
+    pub prices: Vec<CategoryPrice>,
+    /// What has to be fixed before the list can become a venue.
+    pub problems: PlanProblems,
+    /// What was understood, and is worth a look.
+    pub warnings: PlanProblems,
+    /// What the list says about seats that is not understood.
+    pub questions: Vec<Question>,
+}
+
+/// A category and what its seats cost.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct CategoryPrice {
+    /// The category's name.
+    pub category: String,
+    /// `None` if lines of the list contradict each other.
+    pub price: Option<Price>,
+}
+
+/// A seat list while it is being read.
+#[derive(Default)]
+pub(crate) struct Listing {
+    problems: PlanProblems,
+    warnings: PlanProblems,
+    columns: Columns,
+    /// The title above the list.
+    title: Option<String>,
+    seats: Vec<ListedSeat>,
+    /// Those of them that are areas for standing, by position, with their capacities.
+    areas: BTreeMap<usize, u32>,
+    remarks: Remarks,
+    answers: Answers,
+    /// How many seats were named, those with problems too.
+    named: usize,
+    /// A line that has only words, until seats follow that take them for their section.
+    heading: Option<(u64, String)>,
+    /// The line of each seat, by section, row and number, whatever their spelling.
+    lines: BTreeMap<[String; 3], u64>,
+    /// Names of sections, rows and categories without case, accents and signs, each with its first spelling and the
+    /// line of that.
+    spellings: BTreeMap<(Field, String), (String, u64)>,
+    /// The values from the lines above.
+    level: String,
+    block: String,
+    /// Level and block together.
+    section: String,
+    rows: Vec<String>,
+    category: String,
+    prices: Vec<CategoryPrice>,
+    /// The index of each category's price, and the line that said it first.
+    priced: BTreeMap<String, (usize, u64)>,
+}
+
+impl Listing {
+    pub(crate) fn new(answers: Answers) -> Self {
+        Self { answers, ..Self::default() }
+    }
+
+    /// A list that cannot be read at all.
+    pub(crate) fn refused(reason: &str) -> SeatList {
+        let mut listing = Self::default();
+        listing.problems.push("file".into(), "the file".into(), reason.to_owned());
+        listing.finish()
+    }
+
+    pub(crate) fn warn_of_file(&mut self, message: &str) {
+        self.warnings.push("file".into(), "the file".into(), message.to_owned());
+    }
+
+    pub(crate) fn read(mut self, mut lines: impl Iterator<Item = Result<Line, String>>) -> Result<SeatList, String> {
+        let mut first = lines.by_ref().take(HEADER_WITHIN).collect::<Result<Vec<Line>, String>>()?;
+        // “Seats” alone may be the title of the list, so a line that names more comes first.
+        let headers =
+            first.iter().enumerate().filter_map(|(at, line)| Some((at, Columns::find(line, &first[at + 1..])?)));
+        let Some((header, columns)) = headers.min_by_key(|(_, columns)| columns.understood() < 2) else {
+            let reason = "no line names the columns: there has to be one like “Section; Row; Seat; Category; Price” above the seats";
+            return Err(reason.to_owned());
+        };
+        self.columns = columns;
+        let lines = first.split_off(header + 1).into_iter().map(Ok).chain(lines);
+        for line in &first[..header] {
+            let title = line.filled().find_map(|(_, cell)| if let Cell::Text(text) = cell { Some(text) } else { None });
+            let title = title.filter(|title| !title.starts_with("sep=") && check_text(title, NAME_LEN_MAX).is_ok());
+            self.title = self.title.or_else(|| title.cloned());
+        }
+        let others: Vec<String> = self.columns.outdone().map(|column| format!("“{}”", column.title)).collect();
+        if !others.is_empty() {
+            self.warn_of_file(&format!("these columns are not read: {}", others.join(", ")));
+        }
+        for title in self.columns.of_reductions().map(|column| column.title.clone()).collect::<Vec<_>>() {
+            self.warn_of_file(&format!(
+                "the prices under “{title}” are not used: every seat is sold at its full price"
+            ));
+        }
+        if self.columns.at(Field::Section).is_none() {
+            let seat = self.columns.at(Field::Seat).map(|column| plain(&column.title)).unwrap_or_default();
+            let is_german = seat.trim_start().starts_with(['p', 's']) && !seat.trim_start().starts_with("se");
+            self.section = if is_german { "Saal" } else { "Hall" }.to_owned();
+        }
+        let mut count = 0;
+        for line in lines {
+            let line = line?;
+            if let Some((at, _)) = line.filled().find(|(_, cell)| **cell == Cell::Formula) {
+                if !is_sum(&line) {
+                    let message = "the formula has no result: open the file in a spreadsheet, and save it again";
+                    let place = format!("line {}, column {}", line.number, self.title_of(at));
+                    self.problems.push(format!("lines[{}]", line.number), place, message.to_owned());
+                }
+            } else if !self.is_aside(&line) {
+                self.add(&line);
+                count += 1;
+            }
+            if self.named.max(count) > SEATS_MAX {
+                return Err(format!("there are more than {SEATS_MAX} seats up to line {}", line.number));
+            }
+        }
+        Ok(self.finish())
+    }
+
+    fn finish(mut self) -> SeatList {
+        if self.seats.is_empty() && self.problems.is_empty() {
+            self.problems.push("file".into(), "the file".into(), "there is no seat in it".into());
+        }
+        self.doubt_counts();
+        self.doubt_heading();
+        if self.columns.at(Field::Row).is_none() {
+            find_rows(&mut self.seats);
+        }
+        let name = |at: usize| [&*self.seats[at].section, &*self.seats[at].row, &*self.seats[at].number];
+        let remarks = std::mem::take(&mut self.remarks);
+        let (flags, mut questions) = remarks.finish(self.seats.len(), name, &self.answers, &mut self.warnings);
+        // An area was counted as one seat.
+        let places: BTreeMap<&String, u32> =
+            self.areas.iter().map(|(&at, &places)| (&self.seats[at].section, places)).collect();
+        for question in &mut questions {
+            question.count +=
+                question.seats.iter().filter_map(|name| Some(*places.get(name)? as usize - 1)).sum::<usize>();
+        }
+        let (mut seats, mut areas) = (Vec::new(), Vec::new());
+        for (at, mut seat) in std::mem::take(&mut self.seats).into_iter().enumerate() {
+            seat.flags |= flags[at];
+            match self.areas.get(&at) {
+                None => seats.push(seat),
+                Some(_) if seat.flags & SEAT_KEPT_BACK != 0 => {
+                    self.warn_of_file(&format!("the area “{}” is not for sale, and is left out: to sell it later, take it in and keep its places back in the sale", seat.section))
+                }
+                Some(&capacity) => areas.push(ExtraArea { name: seat.section, capacity, category: seat.category }),
+            }
+        }
+        let plan = lay_out_with_areas(self.title.as_deref().unwrap_or("Seat list"), &seats, &areas);
+        SeatList { plan, prices: self.prices, problems: self.problems, warnings: self.warnings, questions }
+    }
+
+    /// Warns of a line with words that turned out to be no section: it may be a remark about seats.
+    fn doubt_heading(&mut self) {
+        if let Some((number, text)) = self.heading.take() {
+            let message = format!("“{text}” is not read: a remark counts only in the line of its seats");
+            self.warnings.push(format!("lines[{number}]"), format!("line {number}"), message);
+        }
+    }
+
+    fn title_of(&self, at: usize) -> String {
+        self.columns.titled(at).map_or_else(|| (at + 1).to_string(), |column| column.title.clone())
+    }
+
+    /// Warns of each number that is alone in its row, below a title such as “Plätze”: it may say how many seats there
+    /// are.
+    fn doubt_counts(&mut self) {
+        if !self.columns.at(Field::Seat).is_some_and(|column| is_plural(&column.title)) {
+            return;
+        }
+        let seats: Vec<(&[String; 3], &u64)> = self.lines.iter().collect();
+        let mut alone = Vec::new();
+        for row in seats.chunk_by(|(one, _), (next, _)| one[..2] == next[..2]) {
+            if let [([_, _, number], line)] = row
+                && number.parse::<u64>().is_ok_and(|number| number > 1)
+            {
+                alone.push(**line);
+            }
+        }
+        alone.sort_unstable();
+        for number in alone {
+            let message =
+                "this is read as the number of one seat: where it says how many there are, write them like “1-12”";
+            self.warn(&Line { number, ..Line::default() }, Field::Seat, message);
+        }
+    }
+
+    fn text(&self, line: &Line, field: Field) -> String {
+        self.columns.at(field).map(|column| line.cell(column.at).text().into_owned()).unwrap_or_default()
+    }
+
+    fn place(&self, line: &Line, field: Field) -> String {
+        match self.columns.at(field) {
+            Some(column) => format!("line {}, column {}", line.number, column.title),
+            None => format!("line {}", line.number),
+        }
+    }
+
+    fn problem(&mut self, line: &Line, field: Field, message: impl Into<String>) {
+        self.problems.push(format!("lines[{}]", line.number), self.place(line, field), message.into());
+    }
+
+    fn warn(&mut self, line: &Line, field: Field, message: impl Into<String>) {
+        self.warnings.push(format!("lines[{}]", line.number), self.place(line, field), message.into());
+    }
+
+    /// Whether the line has no seats: it is empty, a sum, the header once more, or the name of the section that
+    /// follows.
+    fn is_aside(&mut self, line: &Line) -> bool {
+        let mut filled = line.filled();
+        let Some((at, first)) = filled.next() else { return true };
+        let is_alone = filled.next().is_none();
+        let has_gap = [Field::Row, Field::Seat, Field::Category].iter().any(|&field| self.text(line, field).is_empty());
+        if has_gap && is_sum(line) {
+            return true;
+        }
+        if self.columns.at(Field::Seat).is_some_and(|seat| line.cell(seat.at).text() == seat.title) {
+            return true;
+        }
+        let section = self.columns.at(Field::Section).map(|column| column.at);
+        let is_seat = self.columns.at(Field::Seat).is_some_and(|column| column.at == at);
+        if is_alone && !is_seat && section.is_none_or(|section| section == at) && matches!(first, Cell::Text(_)) {
+            let name = first.text().into_owned();
+            self.doubt_heading();
+            self.heading = Some((line.number, name.chars().take(NAME_LEN_MAX).collect()));
+            self.block = name;
+            self.enter(line);
+            return true;
+        }
+        false
+    }
+
+    /// Goes on with the section that level and block name.
+    fn enter(&mut self, line: &Line) {
+        let level = if self.block.split(' ').next() == Some(&self.level) || self.block == self.level {
+            ""
+        } else {
+            &self.level
+        };
+        let section = format!("{level} {}", self.block).trim().to_owned();
+        if section == self.section {
+            return;
+        }
+        if let Err(fault) = check_text(&section, NAME_LEN_MAX) {
+            self.problem(line, Field::Section, format!("the name {fault}"));
+        }
+        self.section = section;
+        self.rows.clear();
+        self.category.clear();
+    }
+
+    fn add(&mut self, line: &Line) {
+        let [level, block] = [Field::Level, Field::Section].map(|field| self.text(line, field));
+        let is_named = !level.is_empty() || !block.is_empty();
+        if !level.is_empty() && level != self.level {
+            (self.level, self.block) = (level, String::new());
+        }
+        if !block.is_empty() && block != self.block {
+            self.doubt_heading();
+            self.block = block;
+        }
+        self.heading = None;
+        if is_named {
+            self.enter(line);
+        }
+        if self.section.is_empty() {
+            return self.problem(line, Field::Section, "the seat has no section");
+        }
+        let first = self.seats.len();
+        match self.standing(line) {
+            Some((field, count)) => self.add_area(line, field, &count, is_named),
+            None => self.add_seats(line, is_named),
+        }
+        self.note_remarks(line, first..self.seats.len());
+    }
+
+    /// How many places for standing a line names, and in which column.
+    fn standing(&self, line: &Line) -> Option<(Field, String)> {
+        let [row, seat, capacity] = [Field::Row, Field::Seat, Field::Capacity].map(|field| self.text(line, field));
+        if let Some(count) = seat_names::standing(&seat) {
+            return Some((Field::Seat, count.to_owned()));
+        }
+        // Without a row, `1-3000` of a category for standing says how many, not which.
+        let is_called_standing =
+            [Field::Category, Field::Section].iter().any(|&it| seat_names::is_standing(&self.text(line, it)));
+        let last = seat.split_once(['-', '–']).filter(|(first, _)| first.trim() == "1").map(|(_, last)| last.trim());
+        let lacks_row = row.is_empty() && self.rows.is_empty() && self.columns.at(Field::Row).is_some();
+        if let Some(count) = last.filter(|_| is_called_standing && lacks_row) {
+            return Some((Field::Seat, count.to_owned()));
+        }
+        let is_of_standing = self.columns.at(Field::Capacity).is_some_and(|column| seat_names::is_standing(&column.title));
+        let has_no_seat = seat_names::is_standing(&seat)
+            || seat.is_empty() && (is_of_standing || row.is_empty() || seat_names::is_standing(&row));
+        has_no_seat.then_some((Field::Capacity, capacity)).filter(|(_, count)| !count.is_empty() || !seat.is_empty())
+    }
+
+    fn add_area(&mut self, line: &Line, field: Field, count: &str, is_named: bool) {
+        let Some(capacity) = prices::whole_number(count).filter(|count| (1..=AREA_CAPACITY_MAX).contains(count)) else {
+            let message = format!("places for standing are written like “300 standing”, {AREA_CAPACITY_MAX} at most");
+            return self.problem(line, field, message);
+        };
+        let Some((category, flags)) = self.sold_as(line, is_named) else { return };
+        let row = self.text(line, Field::Row);
+        let section = format!("{} {}", self.section, row.trim_matches(['-', '–'])).trim().to_owned();
+        let first = *self.lines.entry(chair(&section, "", "")).or_insert(line.number);
+        if first != line.number {
+            return self.problem(line, field, format!("this area is in line {first} already"));
+        }
+        self.areas.insert(self.seats.len(), capacity);
+        self.seats.push(ListedSeat { section, category, flags, ..ListedSeat::default() });
+    }
+
+    /// Takes the rows that a line names. Without any, those above go on.
+    fn read_rows(&mut self, line: &Line) -> Result<(), String> {
+        let text = self.text(line, Field::Row);
+        if self.columns.at(Field::Row).is_none() {
+            self.rows = vec![String::new()];
+        } else if !text.is_empty() {
+            let rows = seat_names::rows(&text)?;
+            rows.numbers
+                .iter()
+                .try_for_each(|row| check_text(row, NUMBER_LEN_MAX).map_err(|fault| format!("the name {fault}")))?;
+            if rows.numbers != self.rows {
+                if rows.are_doubtful {
+                    self.warn(
+                        line,
+                        Field::Row,
+                        "this is read as the name of one row: several are written like “A-C” or “1, 2”",
+                    );
+                } else if rows.have_i_or_o {
+                    self.warn(line, Field::Row, WITH_I_AND_O);
+                } else if rows.numbers.len() > 1 && text.ends_with(|letter: char| letter.is_ascii_digit()) {
+                    self.warn(line, Field::Row, format!("“{text}” is read as {} rows", rows.numbers.len()));
+                }
+            }
+            self.rows = rows.numbers;
+        }
+        if self.rows.is_empty() { Err("the seat has no row".to_owned()) } else { Ok(()) }
+    }
+
+    fn add_seats(&mut self, line: &Line, is_named: bool) {
+        if let Err(reason) = self.read_rows(line) {
+            return self.problem(line, Field::Row, reason);
+        }
+        let seats = match seat_names::seats(seat_names::without_remark(&self.text(line, Field::Seat)).0) {
+            Err(reason) => return self.problem(line, Field::Seat, reason),
+            Ok(seats) => seats,
+        };
+        if seats.are_doubtful {
+            let message = "this is read as the name of one seat: several are written like “1-4, 6” or “1-9 odd”";
+            self.warn(line, Field::Seat, message);
+        } else if seats.have_i_or_o {
+            self.warn(line, Field::Seat, WITH_I_AND_O);
+        }
+        self.named += self.rows.len() * seats.numbers.len();
+        let Some((category, flags)) = self.sold_as(line, is_named).filter(|_| self.named <= SEATS_MAX) else { return };
+        let section = self.section.clone();
+        self.compare(line, Field::Section, "", &section);
+        self.compare(line, Field::Category, "", &category);
+        for row in self.rows.clone() {
+            self.compare(line, Field::Row, &section, &row);
+            for number in seats.numbers.iter().cloned() {
+                let (section, row, category) = (section.clone(), row.clone(), category.clone());
+                self.add_seat(line, ListedSeat { section, row, number, category, flags });
+            }
+        }
+    }
+
+    /// The category of a line, and the flag of seats that have none. `None` if its name is wrong.
+    fn sold_as(&mut self, line: &Line, is_named: bool) -> Option<(String, u8)> {
+        let category = self.category_of(line, is_named);
+        if category.is_empty() {
+            self.warn(line, Field::Category, "there is no category: these seats are not for sale");
+            return Some((category, SEAT_KEPT_BACK));
+        }
+        if let Err(fault) = check_text(&category, NAME_LEN_MAX) {
+            self.problem(line, Field::Category, format!("the name {fault}"));
+            return None;
+        }
+        Some((category, 0))
+    }
+
+    /// Notes all that a line says about its seats, wherever it stands.
+    fn note_remarks(&mut self, line: &Line, seats: Range<usize>) {
+        let title = |field| self.columns.at(field).map(|column| column.title.as_str());
+        self.remarks.note_name(title(Field::Section).unwrap_or("Section"), &self.section, seats.clone());
+        for (field, name) in [(Field::Category, Some(&self.category)), (Field::Row, self.rows.first())] {
+            if let Some((title, name)) = title(field).zip(name) {
+                self.remarks.note_name(title, name, seats.clone());
+            }
+        }
+        let is_reduced_price = |at, text: &str| {
+            text.contains(|letter: char| letter.is_ascii_digit()) && self.columns.of_reductions().any(|it| it.at == at)
+        };
+        for (at, cell) in line.filled() {
+            let (title, text, seats) = (self.title_of(at), cell.text(), seats.clone());
+            match self.columns.titled(at).map(|column| column.field) {
+                None => self.remarks.note_aside(&format!("column {title}"), &text, seats),
+                Some(None) if is_reduced_price(at, &text) => {}
+                Some(None) => self.remarks.note(&title, &text, seats),
+                Some(Some(field)) if self.columns.at(field).is_some_and(|best| best.at != at) => {
+                    self.remarks.note_name(&title, &text, seats)
+                }
+                Some(Some(Field::Price)) if text.contains(char::is_alphabetic) && prices::has_no_price(&text) => {
+                    self.remarks.note_aside(&title, &text, seats)
+                }
+                Some(Some(Field::Seat)) => self.remarks.note_aside(&title, seat_names::without_remark(&text).1, seats),
+                Some(Some(_)) => {}
+            }
+        }
+    }
+
+    /// Warns of a name that is probably another one, spelled differently.
+    fn compare(&mut self, line: &Line, field: Field, within: &str, name: &str) {
+        let exactly = (field, format!("{within}\n={name}"));
+        if self.spellings.insert(exactly, (name.to_owned(), line.number)).is_some() {
+            return;
+        }
+        let [looks, ..] = chair(&plain(name), "", "");
+        if looks.is_empty() {
+            return;
+        }
+        let first =
+            self.spellings.entry((field, format!("{within}\n{looks}"))).or_insert((name.to_owned(), line.number));
+        if first.0 != name {
+            let message = format!("“{name}” is taken for another one than “{}” in line {}", first.0, first.1);
+            self.warn(line, field, message);
+        }
+    }
+
+    fn add_seat(&mut self, line: &Line, seat: ListedSeat) {
+        let number = &seat.number;
+        if let Err(fault) = check_text(number, NUMBER_LEN_MAX) {
+            return self.problem(line, Field::Seat, format!("the seat's number {fault}"));
+        }
+        let key = chair(&seat.section, &seat.row, number);
+        if let Some(first) = self.lines.get(&key) {
+            let reason = format!("seat {number} of this row is in line {first} already");
+            if let Some(column) = self.columns.of_halls().filter(|_| self.problems.is_empty()) {
+                let message = format!("a list is of one hall: keep only the lines with the same “{}”", column.title);
+                self.problems.push("file".into(), "the file".into(), message);
+            }
+            return self.problem(line, Field::Seat, reason);
+        }
+        self.lines.insert(key, line.number);
+        // “12 (Miller)” may be no name.
+        let is_remark = seat_names::may_be_a_remark(number) || number.contains(['*', '(', '♿']);
+        if let Some(column) = self.columns.at(Field::Seat).filter(|_| is_remark) {
+            let words = number.trim_start_matches(|letter: char| letter.is_ascii_digit()).trim();
+            self.remarks.note_aside(&column.title, words, self.seats.len()..self.seats.len() + 1);
+        }
+        self.seats.push(seat);
+    }
+
+    /// The category of a line, with its price. Without a column for it, each price is a category or, without prices,
+    /// each section.
+    fn category_of(&mut self, line: &Line, is_named: bool) -> String {
+        let price = self.price(line);
+        let mut category = self.text(line, Field::Category);
+        match (self.columns.at(Field::Category), &price) {
+            (None, Some(price)) => category = price.to_string(),
+            (None, None) if self.columns.at(Field::Price).is_none() => category.clone_from(&self.section),
+            // A line that takes its section from above takes its category from there, too.
+            _ if category.is_empty() && !is_named => category.clone_from(&self.category),
+            _ => {}
+        }
+        self.category.clone_from(&category);
+        if let Some(price) = price.filter(|_| !category.is_empty()) {
+            self.note_price(line, &category, price);
+        }
+        category
+    }
+
+    fn price(&mut self, line: &Line) -> Option<Price> {
+        let column = self.columns.at(Field::Price)?;
+        let (of_column, cell) = (prices::currency_of_title(&column.title), line.cell(column.at));
+        let price = match cell {
+            Cell::Empty | Cell::Formula => return None,
+            Cell::Number(number) => prices::of_number(*number),
+            Cell::Date(date) => Err(format!("“{date}” is a date, and no price")),
+            Cell::Text(text) => prices::price(text),
+        };
+        match price {
+            Ok(Price { thousandths, currency }) => {
+                Some(Price { thousandths, currency: currency.or(of_column.map(str::to_owned)) })
+            }
+            Err(reason) => {
+                self.warn(line, Field::Price, reason);
+                None
+            }
+        }
+    }
+
+    fn note_price(&mut self, line: &Line, category: &str, price: Price) {
+        let Some(&(at, first)) = self.priced.get(category) else {
+            self.priced.insert(category.to_owned(), (self.prices.len(), line.number));
+            return self.prices.push(CategoryPrice { category: category.to_owned(), price: Some(price) });
+        };
+        if let Some(known) = self.prices[at].price.clone().filter(|known| *known != price) {
+            self.prices[at].price = None;
+            self.warn(line, Field::Price, format!("“{category}” costs {price} here and {known} in line {first}"));
+        }
+    }
+}
+
+/// Whether a line begins like a sum.
+fn is_sum(line: &Line) -> bool {
+    let first = line.filled().next().map(|(_, cell)| plain(&cell.text())).unwrap_or_default();
+    first.split_whitespace().next().is_some_and(|word| SUMS.split(' ').any(|sum| sum == word))
+}
+
+/// Where a list has no rows and calls its seats A1, A2, B1, the letters are the rows.
+fn find_rows(seats: &mut [ListedSeat]) {
+    let split = |seat: &ListedSeat| {
+        let name = seat.number.replacen(['-', ' '], "", 1);
+        let both = seat_names::numbered(&name).filter(|(row, _)| (1..=2).contains(&row.len()));
+        both.map(|(row, number)| (row.to_owned(), number.to_owned()))
+    };
+    let names: Vec<_> = seats.iter().map(split).collect();
+    let mut rows = names.iter().flatten().map(|(row, _)| row);
+    if rows.next().is_some_and(|first| rows.any(|row| row != first)) {
+        for (seat, name) in seats.iter_mut().zip(names) {
+            if let Some(name) = name {
+                (seat.row, seat.number) = name;
+            }
+        }
+    }
+}
+
+/// Whether the title of a column speaks of several seats.
+fn is_plural(title: &str) -> bool {
+    plain(title).split_whitespace().any(|word| matches!(word, "seats" | "platze" | "sitze" | "sitzplatze"))
+}

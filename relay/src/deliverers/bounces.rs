@@ -1,0 +1,44 @@
+//! Reads the mailbox to which mail comes back, and notes each bounce beside its order.
+//!
+//! Every relay does it, without a lease: a group does not make the same note twice.
+
+use crate::deliverer::shortened;
+use std::sync::Arc;
+use std::time::Duration;
+use vestibule_engine::{NoteMailBounce, ShardCommand};
+use vestibule_notifications::{LetterError, Writer};
+use vestibule_mail::{Bounce, Inbox, MESSAGES_PER_READ_MAX};
+
+/// The reader of a mailbox for bounces.
+pub struct Bounces {
+    pub(crate) inbox: Inbox,
+    pub(crate) writer: Arc<Writer>,
+    pub(crate) pause: Duration,
+}
+
+impl Bounces {
+    /// Never ends.
+    pub async fn run(&self) {
+        let mut is_failing = false;
+        loop {
+            let read = self.inbox.read(|bounce| async { self.note(bounce).await.is_ok() }).await;
+            if let Some(error) = read.as_ref().err().filter(|_| !is_failing) {
+                tracing::warn!(%error, "the mailbox for bounces cannot be read");
+            }
+            is_failing = read.is_err();
+            if !read.is_ok_and(|count| count >= MESSAGES_PER_READ_MAX) {
+                tokio::time::sleep(self.pause).await;
+            }
+        }
+    }
+
+    async fn note(&self, Bounce { tag, address, why }: Bounce) -> Result<(), LetterError> {
+        // Anybody can write to the mailbox. Only who had the mail knows its tag.
+        if let Some(order) = self.writer.order_of_tag(&tag).await? {
+            let address = address.filter(|address| (1..=254).contains(&address.len()));
+            let note = ShardCommand::NoteMailBounce(NoteMailBounce { order, address, why: shortened(&why) });
+            self.writer.cluster().tell_shard(order.group(), note).await?;
+        }
+        Ok(())
+    }
+}

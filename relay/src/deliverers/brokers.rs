@@ -1,0 +1,64 @@
+//! Events for a broker of the operator's, as CloudEvents in structured mode. It gets those of all houses.
+
+use crate::deliverer::{Courier, Delivery, Failure, Manner, Sent};
+use futures::future::BoxFuture;
+use std::sync::Arc;
+use vestibule_api::events::{Audience, EVENT_TYPES, EventEnvelope};
+use vestibule_brokers::{Broker, Message, Unpublished};
+use vestibule_cluster::CallError;
+use vestibule_engine::{EventRecord, GroupId, Lane};
+use vestibule_notifications::Writer;
+
+pub(crate) struct BrokerCourier {
+    pub(crate) sink: String,
+    pub(crate) broker: Broker,
+    /// What the type of each event begins with: a domain, reversed.
+    pub(crate) type_prefix: String,
+    pub(crate) writer: Arc<Writer>,
+}
+
+impl BrokerCourier {
+    async fn deliver(&self, lane: Lane, deliveries: &[Delivery]) -> Result<Sent, Failure> {
+        let Some(showtime) = lane.showtime else { return Ok(Sent::Moot) };
+        let stage = self.writer.reader().stage(showtime).await?;
+        let source = self.writer.url(&format!("/showtimes/{showtime}"));
+        let message = |Delivery { id, parcel }: &Delivery| {
+            let envelope = EventEnvelope::of(&parcel.record, 0, &stage.map, &stage.index, Audience::House)?;
+            let body =
+                serde_json::to_vec(&envelope.with_id(id).in_cloud(&source, &self.type_prefix, stage.house)).ok()?;
+            Some(Message {
+                id: id.clone(),
+                name: parcel.record.event.kind().to_owned(),
+                key: showtime.to_string(),
+                body,
+            })
+        };
+        let messages: Vec<Message> = deliveries.iter().map_while(message).collect();
+        Ok(match self.broker.publish(&messages).await {
+            Ok(()) if messages.len() == deliveries.len() => Sent::All(String::new()),
+            Ok(()) => Sent::Until(messages.len(), Failure::Final("this relay does not know the event".to_owned())),
+            Err(Unpublished { published, why, is_final: true }) => Sent::Until(published, Failure::Final(why)),
+            Err(Unpublished { published, why, .. }) => Sent::Until(published, Failure::Later(why)),
+        })
+    }
+}
+
+impl Courier for BrokerCourier {
+    fn sink(&self) -> &str {
+        &self.sink
+    }
+
+    fn manner(&self) -> Manner {
+        Manner { batch: 256, ..Manner::OWN }
+    }
+
+    fn route<'a>(&'a self, record: &'a EventRecord) -> BoxFuture<'a, Result<Vec<(Lane, u64)>, CallError>> {
+        let is_told = record.showtime.is_some() && EVENT_TYPES.contains(&record.event.kind());
+        let lanes = is_told.then_some((Lane { receiver: 0, showtime: record.showtime, key: 0 }, 0));
+        Box::pin(async move { Ok(lanes.into_iter().collect()) })
+    }
+
+    fn send<'a>(&'a self, _: GroupId, lane: Lane, deliveries: &'a [Delivery]) -> BoxFuture<'a, Sent> {
+        Box::pin(async move { self.deliver(lane, deliveries).await.unwrap_or_else(Sent::from) })
+    }
+}

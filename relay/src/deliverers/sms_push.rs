@@ -1,0 +1,165 @@
+//! SMS and push: one call by HTTP for each, to whichever service the settings describe.
+
+use super::quota::Quota;
+use super::turns;
+use crate::deliverer::{Courier, Delivery, Failure, Manner, Sent};
+use futures::future::BoxFuture;
+use http::header::CONTENT_TYPE;
+use http::{HeaderMap, HeaderName, HeaderValue, Method};
+use serde::Deserialize;
+use serde_json::{Map, Value};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use vestibule_cluster::CallError;
+use vestibule_engine::{EventRecord, GroupId, Lane};
+use vestibule_notifications::{Writer, fill, sinks, unknown_placeholder};
+use vestibule_outbound::{Address, Outbound};
+
+/// What the texts of a body may name.
+const PLACEHOLDERS: [&str; 6] = ["to", "text", "title", "link", "language", "id"];
+
+/// A service, and the call that it wants.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct TextSettings {
+    url: String,
+    #[serde(default)]
+    headers: BTreeMap<String, String>,
+    #[serde(default)]
+    format: Format,
+    /// Its texts have placeholders. They are filled before it is encoded, so no value can break it.
+    body: Map<String, Value>,
+    /// How the numbers begin to which an SMS may go. Others may cost much, and fraud lives on that.
+    countries: Option<Vec<String>>,
+}
+
+#[derive(Default, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Format {
+    #[default]
+    Json,
+    Form,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Way {
+    Sms,
+    Push,
+}
+
+pub(crate) struct TextCourier {
+    way: Way,
+    address: Address,
+    headers: HeaderMap,
+    settings: TextSettings,
+    writer: Arc<Writer>,
+    outbound: Outbound,
+    quota: Quota,
+}
+
+/// A value with each of its texts changed.
+fn with_texts(value: &Value, change: &mut impl FnMut(&str) -> String) -> Value {
+    match value {
+        Value::String(text) => change(text).into(),
+        Value::Array(all) => all.iter().map(|value| with_texts(value, change)).collect(),
+        Value::Object(all) => all.iter().map(|(name, value)| (name.clone(), with_texts(value, change))).collect(),
+        other => other.clone(),
+    }
+}
+
+impl TextCourier {
+    pub(crate) fn new(
+        way: Way,
+        settings: TextSettings,
+        writer: Arc<Writer>,
+        outbound: Outbound,
+    ) -> Result<Self, String> {
+        let address = Address::of_operator(&settings.url).map_err(|error| format!("url: {error}"))?;
+        let media =
+            if settings.format == Format::Json { "application/json" } else { "application/x-www-form-urlencoded" };
+        let mut headers = HeaderMap::from_iter([(CONTENT_TYPE, HeaderValue::from_static(media))]);
+        for (name, value) in &settings.headers {
+            let header = HeaderName::try_from(name).ok().zip(HeaderValue::try_from(value).ok());
+            let (name, value) = header.ok_or_else(|| format!("headers: {name} cannot be sent as it is"))?;
+            headers.insert(name, value);
+        }
+        let (mut unknown, mut has_recipient) = (None, false);
+        with_texts(&settings.body.clone().into(), &mut |text| {
+            unknown = unknown.take().or(unknown_placeholder(text, &PLACEHOLDERS));
+            has_recipient |= text.contains("{to}");
+            String::new()
+        });
+        let is_prefix =
+            |it: &String| it.strip_prefix('+').is_some_and(|rest| rest.bytes().all(|it| it.is_ascii_digit()));
+        match &settings.countries {
+            _ if !has_recipient => return Err("body: none of its texts has {to}".to_owned()),
+            _ if settings.format == Format::Form && !settings.body.values().all(Value::is_string) => {
+                return Err("body: a form has only texts".to_owned());
+            }
+            Some(all) if way == Way::Sms && !all.is_empty() && all.iter().all(is_prefix) => {}
+            None if way == Way::Push => {}
+            _ if way == Way::Push => return Err("countries: that is only for SMS".to_owned()),
+            _ => {
+                return Err(
+                    r#"countries: name how the numbers begin that you pay for, such as ["+44", "+353"]"#.to_owned()
+                );
+            }
+        }
+        match unknown {
+            Some(name) => Err(format!("body: {{{name}}} is none of {}", PLACEHOLDERS.join(", "))),
+            None => Ok(Self { way, address, headers, settings, writer, outbound, quota: Quota::new(3) }),
+        }
+    }
+
+    async fn deliver(&self, lane: Lane, delivery: &Delivery) -> Result<Sent, Failure> {
+        let Some(ticket) = turns::ticket_of(lane) else { return Ok(Sent::Moot) };
+        let Some(turn) = self.writer.turn(ticket).await? else { return Ok(Sent::Moot) };
+        let to = if self.way == Way::Sms { &turn.contact.phone } else { &turn.contact.push };
+        let Some(to) = to.as_deref() else { return Ok(Sent::Moot) };
+        if self.settings.countries.as_ref().is_some_and(|all| !all.iter().any(|prefix| to.starts_with(prefix))) {
+            return Ok(Sent::Lost("the number is of none of the countries".to_owned()));
+        }
+        if !self.quota.allows(to, &delivery.id) {
+            return Ok(Sent::Moot);
+        }
+        let values = [to, &turn.text, &turn.title, &turn.link, turn.contact.language.as_str(), &delivery.id];
+        let values: Vec<_> = PLACEHOLDERS.into_iter().zip(values).collect();
+        let body = with_texts(&self.settings.body.clone().into(), &mut |text| fill(text, &values));
+        let body = match (self.settings.format, &body) {
+            (Format::Form, Value::Object(fields)) => {
+                let fields = fields.iter().map(|(name, value)| (name, value.as_str().unwrap_or_default()));
+                form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish()
+            }
+            _ => body.to_string(),
+        };
+        let mut headers = self.headers.clone();
+        headers.extend(HeaderValue::try_from(&delivery.id).map(|id| (HeaderName::from_static("idempotency-key"), id)));
+        let answer = self.outbound.send(Method::POST, &self.address, headers, body.into()).await;
+        match answer.map_err(|error| Failure::Later(error.to_string()))?.status {
+            200..300 => Ok(Sent::All(String::new())),
+            // It is tried until the turn is over. Then it is moot, so no such failure is left as a dead letter for long.
+            status => Err(Failure::Later(format!("it answered {status}"))),
+        }
+    }
+}
+
+impl Courier for TextCourier {
+    fn sink(&self) -> &str {
+        if self.way == Way::Sms { sinks::SMS } else { sinks::PUSH }
+    }
+
+    fn manner(&self) -> Manner {
+        Manner { at_once: 8, ..Manner::OWN }
+    }
+
+    fn route<'a>(&'a self, record: &'a EventRecord) -> BoxFuture<'a, Result<Vec<(Lane, u64)>, CallError>> {
+        Box::pin(turns::route(self.writer.cluster(), record))
+    }
+
+    fn send<'a>(&'a self, _: GroupId, lane: Lane, deliveries: &'a [Delivery]) -> BoxFuture<'a, Sent> {
+        Box::pin(async move {
+            let Some(delivery) = deliveries.first() else { return Sent::Moot };
+            self.deliver(lane, delivery).await.unwrap_or_else(Sent::from)
+        })
+    }
+}

@@ -1,0 +1,172 @@
+//! Webhooks to the endpoints of houses, signed as Standard Webhooks says.
+
+use crate::deliverer::{Courier, Delivery, Failure, Manner, Sent};
+use aws_lc_rs::hmac;
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use futures::future::BoxFuture;
+use http::{HeaderMap, HeaderName, HeaderValue, Method};
+use std::sync::Arc;
+use std::time::Duration;
+use vestibule_api::events::{Audience, EVENT_TYPES, EventEnvelope, TRIAL_TYPE};
+use vestibule_api::time::time_text;
+use vestibule_cluster::CallError;
+use vestibule_engine::{AskErrand, Errand, Event, EventRecord, GroupId, Lane, OrganisationId, ShardCommand};
+use vestibule_notifications::{Endpoint, Off, OwnHosts, Writer, endpoint_name, sinks};
+use vestibule_outbound::{Outbound, OutboundError};
+
+/// The pauses of a parked lane, in minutes: three days in all.
+const PAUSES: [u64; 8] = [5, 30, 2 * 60, 5 * 60, 10 * 60, 14 * 60, 20 * 60, 24 * 60];
+
+pub(crate) struct WebhookCourier {
+    pub(crate) writer: Arc<Writer>,
+    pub(crate) outbound: Outbound,
+    pub(crate) own_hosts: OwnHosts,
+}
+
+/// The header `webhook-signature`, with one signature for each secret.
+fn signature<'a>(secrets: impl Iterator<Item = &'a str>, id: &str, seconds: u64, body: &[u8]) -> String {
+    let signed = [format!("{id}.{seconds}.").as_bytes(), body].concat();
+    let keys = secrets.filter_map(|secret| BASE64_STANDARD.decode(secret.strip_prefix("whsec_")?).ok());
+    let tags = keys.map(|key| hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, &key), &signed));
+    tags.map(|tag| format!("v1,{}", BASE64_STANDARD.encode(tag))).collect::<Vec<_>>().join(" ")
+}
+
+/// The house and the endpoint for which an event is a trial.
+fn trial_of(event: &Event) -> Option<(OrganisationId, u64)> {
+    let Event::ErrandAsked { organisation, errand } = event else { return None };
+    if let Errand::TrialWebhook(endpoint) = **errand { Some((*organisation, endpoint)) } else { None }
+}
+
+impl WebhookCourier {
+    async fn deliver(&self, group: GroupId, lane: Lane, Delivery { id, parcel }: &Delivery) -> Result<Sent, Failure> {
+        let (reader, record, trial) = (self.writer.reader(), &parcel.record, trial_of(&parcel.record.event));
+        let (house, body) = match (trial, record.showtime) {
+            (Some((house, endpoint)), _) => {
+                let data = serde_json::json!({ "endpointId": endpoint_name(endpoint) });
+                let body =
+                    serde_json::json!({ "id": id, "type": TRIAL_TYPE, "at": time_text(record.at), "data": data });
+                (reader.house_now(house).await?, serde_json::to_vec(&body))
+            }
+            (None, Some(showtime)) => {
+                let stage = reader.stage(showtime).await?;
+                let Some(envelope) = EventEnvelope::of(record, 0, &stage.map, &stage.index, Audience::House) else {
+                    return Ok(Sent::Moot);
+                };
+                let mut house = reader.house(stage.house).await?;
+                // It may have been switched on a moment ago.
+                if house.endpoint(lane.receiver).is_none_or(|endpoint| endpoint.off.is_some()) {
+                    house = reader.house_now(stage.house).await?;
+                }
+                (house, serde_json::to_vec(&envelope.with_id(id)))
+            }
+            (None, None) => return Ok(Sent::Moot),
+        };
+        let body = body.map_err(|error| Failure::Final(error.to_string()))?;
+        let Some(endpoint) = house.endpoint(lane.receiver) else { return Ok(Sent::Moot) };
+        if endpoint.off.is_some() && trial.is_none() {
+            return Err(Failure::Final("the endpoint is switched off".to_owned()));
+        }
+        match self.call(endpoint, id, body).await {
+            Ok(status @ 200..300) => Ok(Sent::All(format!("it answered {status}"))),
+            // Somebody waits for the result of a trial, and nobody wants it tomorrow.
+            Ok(status) if trial.is_some() => Ok(Sent::Lost(format!("it answered {status}"))),
+            Err(why) if trial.is_some() => Ok(Sent::Lost(why)),
+            Ok(410) => {
+                self.switch_off(group, house.id, lane.receiver, Off::Gone).await?;
+                Err(Failure::Final("it answered 410".to_owned()))
+            }
+            Ok(status) => Err(Failure::Later(format!("it answered {status}"))),
+            Err(why) => Err(Failure::Later(why)),
+        }
+    }
+
+    /// Gives the status of the answer. Its body is nobody's business.
+    async fn call(&self, endpoint: &Endpoint, id: &str, body: Vec<u8>) -> Result<u16, String> {
+        let address = self.own_hosts.address(&endpoint.url).map_err(|error| error.to_string())?;
+        let now = self.writer.now();
+        let headers = [
+            ("content-type", "application/json".to_owned()),
+            ("user-agent", "Vestibule".to_owned()),
+            ("webhook-id", id.to_owned()),
+            ("webhook-timestamp", (now.0 / 1_000).to_string()),
+            ("webhook-signature", signature(endpoint.secrets(now), id, now.0 / 1_000, &body)),
+        ];
+        let header = |(name, value)| Some((HeaderName::from_static(name), HeaderValue::try_from(value).ok()?));
+        let headers: HeaderMap = headers.into_iter().filter_map(header).collect();
+        match self.outbound.send(Method::POST, &address, headers, body.into()).await {
+            Ok(answer) => Ok(answer.status),
+            Err(OutboundError::TooLong { status }) => Ok(status),
+            Err(error) => Err(error.to_string()),
+        }
+    }
+
+    /// Switches an endpoint off, and has its house told.
+    async fn switch_off(&self, group: GroupId, house: OrganisationId, id: u64, why: Off) -> Result<(), CallError> {
+        let (cluster, found) = (self.writer.cluster(), self.writer.reader().house_now(house).await?);
+        let Some(endpoint) = found.endpoint(id).filter(|endpoint| endpoint.off.is_none()) else { return Ok(()) };
+        let mut endpoint = endpoint.clone();
+        endpoint.switch(Some(why), self.writer.now());
+        if cluster.directory(self.writer.request(), endpoint.stored(house)).await?.result.is_ok() {
+            let errand = AskErrand { organisation: house, errand: Errand::EndpointOff(id) };
+            cluster.shard(group, self.writer.request(), ShardCommand::AskErrand(errand)).await?;
+        }
+        Ok(())
+    }
+}
+
+impl Courier for WebhookCourier {
+    fn sink(&self) -> &str {
+        sinks::WEBHOOKS
+    }
+
+    fn manner(&self) -> Manner {
+        let pause = |failures| PAUSES.get(failures as usize).map(|minutes| Duration::from_secs(60 * minutes));
+        Manner { batch: 1, at_once: 4, is_shared: true, pause }
+    }
+
+    fn route<'a>(&'a self, record: &'a EventRecord) -> BoxFuture<'a, Result<Vec<(Lane, u64)>, CallError>> {
+        Box::pin(async move {
+            let (reader, kind) = (self.writer.reader(), record.event.kind());
+            let lane = |receiver| (Lane { receiver, showtime: record.showtime, key: 0 }, 0);
+            let Some(showtime) = record.showtime.filter(|_| EVENT_TYPES.contains(&kind)) else {
+                return Ok(trial_of(&record.event).map(|(_, endpoint)| lane(endpoint)).into_iter().collect());
+            };
+            let house = match reader.house(reader.house_of(showtime).await?).await {
+                // A restored directory may lack a house. It has no endpoints then, and must not hold up the others.
+                Err(CallError::Bug(_)) => return Ok(Vec::new()),
+                house => house?,
+            };
+            Ok(house.endpoints.iter().filter(|it| it.wants(kind, record.at)).map(|it| lane(it.id)).collect())
+        })
+    }
+
+    fn send<'a>(&'a self, group: GroupId, lane: Lane, deliveries: &'a [Delivery]) -> BoxFuture<'a, Sent> {
+        Box::pin(async move {
+            let Some(delivery) = deliveries.first() else { return Sent::Moot };
+            self.deliver(group, lane, delivery).await.unwrap_or_else(Sent::from)
+        })
+    }
+
+    fn give_up<'a>(&'a self, group: GroupId, lane: Lane) -> BoxFuture<'a, ()> {
+        Box::pin(async move {
+            let Some(showtime) = lane.showtime else { return };
+            let house = self.writer.reader().house_of(showtime).await;
+            let switched = async { self.switch_off(group, house?, lane.receiver, Off::Failing).await };
+            if let Err(error) = switched.await {
+                tracing::warn!(%error, "an endpoint that fails could not be switched off");
+            }
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    /// The example of the specification.
+    #[test]
+    fn the_signature_is_that_of_standard_webhooks() {
+        let secrets = ["whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"].into_iter();
+        let made = super::signature(secrets, "msg_p5jXN8AQM9LWM0D4loKWxJek", 1_614_265_330, br#"{"test": 2432232314}"#);
+        assert_eq!(made, "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=");
+    }
+}

@@ -1,0 +1,73 @@
+//! A cluster that the second release, which could not add groups, has made grows while it sells, and loses all nodes that it began with.
+
+use crate::buyers::Crowd;
+use crate::membership::{operate, remove, votes_of};
+use crate::support::{Cluster, Origin, PROGRAM, eventually, group_of, released, turn};
+use crate::upgrade::wait_for_level;
+use std::path::Path;
+use std::time::Duration;
+
+#[test]
+fn three_nodes_and_two_groups_become_six_and_twelve_while_they_sell() {
+    let _turn = turn();
+    let root = tempfile::tempdir().expect("a temporary directory");
+    let Some(program) = released::SECOND.program(root.path()) else { return };
+    let mut cluster = Cluster::start_with_groups(&program, 3, 2, 2);
+    let token = cluster.token();
+    let first = cluster.sell_arena(&token, 15_000);
+    let crowd = Crowd::start(&cluster, &first);
+    crowd.take_longest_wait();
+    let mut gaps: Vec<(&str, Duration)> = Vec::new();
+
+    let refused = cluster.ctl(&["groups", "12"]).output().expect("the binary runs");
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("upgrade all nodes"), "{refused:?}");
+    cluster.go_on_with(Path::new(PROGRAM));
+    for id in 1..=3 {
+        cluster.stop_node(id);
+        cluster.start_node(id);
+        cluster.wait_until_caught_up(id);
+    }
+    (1..=2).for_each(|number| cluster.restart_gateway(number));
+    wait_for_level(&cluster);
+    gaps.push(("upgrade", crowd.take_longest_wait()));
+
+    // The measure: elections take different times, so the longest of three.
+    let killed = (0..3).map(|_| {
+        let leader = cluster.leader(group_of(&first));
+        cluster.kill_node(leader);
+        let gap = crowd.take_longest_wait();
+        cluster.start_node(leader);
+        cluster.wait_until_caught_up(leader);
+        gap.max(crowd.take_longest_wait())
+    });
+    let killed = killed.max().expect("three were killed");
+
+    for _ in 4..=6 {
+        let id = cluster.start_another(Origin::Joins);
+        eventually("the node is known", || cluster.status().iter().any(|node| node["node"] == id).then_some(()));
+    }
+    let advice = cluster.ctl(&["status"]).output().expect("the binary runs").stdout;
+    let advice = String::from_utf8_lossy(&advice);
+    assert!(advice.contains("more nodes (6) than groups (2)") && advice.contains("no group uses node 6"), "{advice}");
+    assert_eq!(operate(&cluster, &["groups", "12"])["count"], 12);
+    gaps.push(("more nodes and groups", crowd.take_longest_wait()));
+
+    // The second group is still empty, and the next show goes to a new one.
+    cluster.sell(&token, &[]);
+    let second = cluster.sell_arena(&token, 8_000);
+    assert!(group_of(&second) > 2, "{second} is in a group that the cluster began with");
+    let newcomers = Crowd::start(&cluster, &second);
+    newcomers.take_longest_wait();
+    crowd.take_longest_wait();
+    operate(&cluster, &["rebalance"]);
+    gaps.push(("rebalance", crowd.take_longest_wait().max(newcomers.take_longest_wait())));
+    // The gateways go on with what they have learnt.
+    cluster.ask_from(4);
+    (1..=3).for_each(|id| remove(&mut cluster, id));
+    gaps.push(("removal", crowd.take_longest_wait().max(newcomers.take_longest_wait())));
+
+    assert_eq!([4, 5, 6].map(|id| votes_of(&cluster, id)), [13; 3], "twelve groups and the directory");
+    [crowd.finish(), newcomers.finish()].iter().for_each(|books| books.check(&cluster));
+    eprintln!("the longest gap: {killed:?} after a killed leader, {gaps:?}");
+    assert!(gaps.iter().all(|(_, gap)| *gap <= 2 * killed), "{gaps:?}, and {killed:?} after a killed leader");
+}

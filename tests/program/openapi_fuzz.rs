@@ -1,0 +1,253 @@
+//! Schemathesis makes up requests from the description of the API, and sends them to the demo as each kind of caller. No answer
+//! may be a 500, or outside the description. Its settings are in `described.toml`, its hooks in `described.py`.
+
+use crate::support::{Process, ask, eventually, vestibule};
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+use std::net::{SocketAddr, TcpListener};
+use std::process::Command;
+use std::sync::atomic::{AtomicU32, Ordering};
+use vestibule_auth::totp;
+
+/// Who asks.
+struct Caller {
+    name: &'static str,
+    /// The bearer token, made just before its run.
+    token: fn(&Demo) -> Option<String>,
+    /// Whether the places, holds and orders that the requests name are theirs. Otherwise they are a guest's.
+    buys: bool,
+}
+
+const CALLERS: &[Caller] = &[
+    Caller { name: "nobody", token: |_| None, buys: false },
+    Caller { name: "guest", token: |demo| Some(demo.guest()), buys: true },
+    Caller { name: "account", token: |demo| Some(text(&demo.account("regular")["accessToken"])), buys: true },
+    Caller { name: "program", token: |demo| Some(text(&demo.api_key()["key"])), buys: false },
+    Caller { name: "door", token: |demo| Some(demo.member("door")), buys: false },
+    Caller { name: "staff", token: |demo| Some(demo.member("staff")), buys: false },
+    Caller { name: "finance", token: |demo| Some(demo.member("finance")), buys: false },
+    Caller { name: "organizer", token: |demo| Some(demo.member("organizer")), buys: false },
+    // Those who can invite come last: a house sends only so many invitations in an hour.
+    Caller { name: "admin", token: |demo| Some(demo.member("admin")), buys: false },
+    Caller { name: "operator", token: |demo| Some(demo.ctl_token(&["--admin"])), buys: false },
+];
+
+/// In the short form the others send only the examples of the description. These reach every handler between them.
+const FUZZED: [&str; 3] = ["account", "admin", "operator"];
+
+#[test]
+#[ignore = "long: just long"]
+fn long_no_answer_is_a_500_or_outside_the_description() {
+    if Command::new("schemathesis").arg("--version").output().is_err() {
+        return vestibule_servers::skip_test("schemathesis is not on PATH");
+    }
+    let is_full = std::env::var("VESTIBULE_SCHEMATHESIS").is_ok_and(|form| form == "full");
+    let only = std::env::var("VESTIBULE_CALLER").unwrap_or_default();
+    let demo = Demo::start();
+    let people = json!({"kept": demo.people("kept"), "doomed": demo.people("doomed")});
+    let callers = CALLERS.iter().filter(|caller| caller.name.contains(&only));
+    let failed: Vec<_> =
+        callers.filter(|caller| !demo.passes(caller, &people, is_full)).map(|caller| caller.name).collect();
+    assert!(failed.is_empty(), "schemathesis has found something as {failed:?}");
+}
+
+struct Demo {
+    _process: Process,
+    http: SocketAddr,
+    node: String,
+    /// The only address that webhooks get. Nobody answers there.
+    webhook: TcpListener,
+}
+
+fn text(value: &Value) -> String {
+    value.as_str().unwrap_or_else(|| panic!("{value} is no text")).to_owned()
+}
+
+impl Demo {
+    fn start() -> Self {
+        let args = ["demo", "--ephemeral", "--http", "127.0.0.1:0", "--json", "--nodes", "1"];
+        let mut process = Process::start("demo", &args);
+        let line: Value = serde_json::from_str(&process.first_line()).expect("one line of JSON");
+        let http = text(&line["url"]).trim_start_matches("http://").parse().expect("an address");
+        let webhook = TcpListener::bind("127.0.0.1:0").expect("a free port");
+        Self { _process: process, http, node: text(&line["nodes"][0]["grpc"]), webhook }
+    }
+
+    fn passes(&self, caller: &Caller, people: &Value, is_full: bool) -> bool {
+        let token = (caller.token)(self);
+        let buyer = token.clone().filter(|_| caller.buys).unwrap_or_else(|| self.guest());
+        let (staff, webhook) =
+            (self.ctl_token(&[]), format!("http://{}/", self.webhook.local_addr().expect("it is bound")));
+        // A house has only a few endpoints, and earlier callers have added some.
+        for old in
+            self.call(&staff, "GET", "/webhook-endpoints", &Value::Null)["items"].as_array().into_iter().flatten()
+        {
+            self.call(&staff, "DELETE", &format!("/webhook-endpoints/{}", text(&old["endpointId"])), &Value::Null);
+        }
+        let [kept, doomed] = [(); 2].map(|()| self.things(&staff, &buyer, &webhook));
+        let things = json!({"kept": kept, "doomed": doomed, "people": people, "webhook": webhook, "token": token});
+
+        let (folder, file) =
+            (tempfile::tempdir().expect("a folder"), concat!(env!("CARGO_MANIFEST_DIR"), "/tests/program/described"));
+        let mut command = Command::new("schemathesis");
+        command.current_dir(folder.path()).env("VESTIBULE_THINGS", things.to_string());
+        command
+            .env("SCHEMATHESIS_HOOKS", format!("{file}.py"))
+            .env("PYTHONDONTWRITEBYTECODE", "1")
+            .env("no_proxy", "*");
+        command.args([
+            "--config-file",
+            &format!("{file}.toml"),
+            "run",
+            &format!("http://{}/api/v1/openapi.json", self.http),
+        ]);
+        command.args(if is_full {
+            &["--phases", "examples,coverage,fuzzing", "--max-examples", "50"][..]
+        } else if FUZZED.contains(&caller.name) {
+            &["--phases", "examples,fuzzing", "--max-examples", "2", "--seed", "1"][..]
+        } else {
+            &["--phases", "examples"]
+        });
+        let output = command.output().expect("it runs");
+        println!("as {}:\n{}", caller.name, String::from_utf8_lossy(&[output.stdout, output.stderr].concat()));
+        output.status.success()
+    }
+
+    /// One of everything that a path can name, by the name of its parameter.
+    fn things(&self, staff: &str, buyer: &str, webhook: &str) -> Value {
+        let make = |token: &str, path: &str, body: Value, id: &str| text(&self.post(token, path, &body)[id]);
+        let seat = |number: u32| json!({"category": "Stalls", "position": {"x": 50 * number, "y": 0}, "seat_guid": format!("A-{number}"), "seat_number": number.to_string()});
+        let row =
+            json!({"position": {"x": 0, "y": 0}, "row_number": "A", "seats": (1..=20).map(seat).collect::<Vec<_>>()});
+        let zone = json!({"name": "Stalls", "position": {"x": 0, "y": 0}, "rows": [row]});
+        let plan = json!({"name": "Hall", "categories": [{"color": "#8b1a1a", "name": "Stalls"}], "zones": [zone]});
+        let hall =
+            json!({"name": "Hall", "city": "London", "country": "GB", "timeZone": "Europe/London", "plan": plan});
+        let venue = make(staff, "/venues", hall, "venueId");
+        let event =
+            make(staff, "/events", json!({"title": "Hamlet", "category": "Theatre", "city": "London"}), "eventId");
+        let sales = [("passthrough", false, 1_000), ("fifo", false, 1_100), ("fifo", true, 1_200)];
+        let now = jiff::Timestamp::now();
+        let [showtime, line, draft] = sales.map(|(method, is_draft, hours)| {
+            let body = json!({
+                "eventId": event, "venueId": venue, "startsAt": format!("{:.0}", now + jiff::SignedDuration::from_hours(hours)),
+                "prices": {"Stalls": {"amount": 5_000, "currency": "EUR"}}, "draft": is_draft,
+                "sale": {"method": method, "opensAt": format!("{now:.0}")},
+            });
+            make(staff, "/showtimes", body, "showtimeId")
+        });
+        let ticket = make(buyer, &format!("/showtimes/{line}/queue/entries"), Value::Null, "ticketId");
+        let hold =
+            |seat: &str| make(buyer, &format!("/showtimes/{showtime}/holds"), json!({"seats": [seat]}), "holdId");
+        let order =
+            make(buyer, "/orders", json!({"holdId": hold("Stalls-A-20"), "email": "ann@example.org"}), "orderId");
+        self.post(buyer, &format!("/orders/{order}/payments"), &json!({"method": {"type": "card", "token": "tok_ok"}}));
+        self.post(
+            staff,
+            &format!("/showtimes/{showtime}/blocks"),
+            &json!({"channel": "press", "reason": "Press", "seats": ["Stalls-A-18"]}),
+        );
+        let endpoint =
+            make(staff, "/webhook-endpoints", json!({"url": webhook, "events": ["orders.completed"]}), "endpointId");
+        json!({
+            "venue": venue, "event": event, "showtime": showtime, "line": line, "draft": draft, "ticket": ticket, "order": order,
+            "hold": hold("Stalls-A-19"), "endpoint": endpoint, "channel": "press", "kind": "tickets", "language": "en", "sink": "mail",
+        })
+    }
+
+    /// The same of teams, with the token of the member.
+    fn people(&self, name: &str) -> Value {
+        let (staff, member) = (self.ctl_token(&[]), self.invited(name, "door").0);
+        let invitation =
+            self.post(&staff, "/invitations", &json!({"email": format!("{name}@example.com"), "role": "door"}));
+        let house = self.post(&self.ctl_token(&["--admin"]), "/admin/organisations", &json!({"name": name}));
+        json!({
+            "member": member["user"]["userId"], "token": member["accessToken"], "invitation": invitation["invitationId"],
+            "key": self.api_key()["keyId"], "organisation": house["organisationId"],
+        })
+    }
+
+    /// The session of a new account with a confirmed address.
+    fn account(&self, name: &str) -> Value {
+        let body = json!({"email": format!("{name}@example.org"), "password": "plums ripen in october", "name": name});
+        let (session, token) = self.mailed("/account/confirm/", || self.post("", "/auth/register", &body));
+        self.post(&text(&session["accessToken"]), "/auth/confirm", &token);
+        session
+    }
+
+    /// The same of one who has accepted an invitation, and their membership.
+    fn invited(&self, name: &str, role: &str) -> (Value, Value) {
+        let (session, body) = (self.account(name), json!({"email": format!("{name}@example.org"), "role": role}));
+        let (_, token) = self.mailed("/invitations/", || self.post(&self.ctl_token(&[]), "/invitations", &body));
+        let membership = self.post(&text(&session["accessToken"]), "/account/memberships", &token);
+        (session, membership)
+    }
+
+    /// The token of a new member, for the house.
+    fn member(&self, role: &str) -> String {
+        let ((session, membership), secret) = (self.invited(role, role), b"12345678901234567890");
+        let step = jiff::Timestamp::now().as_second().unsigned_abs() / 30;
+        let app = json!({"secret": totp::write_secret(secret), "code": totp::at(secret, step)});
+        self.post(&text(&session["accessToken"]), "/account/authenticator", &app);
+        let body = json!({"refreshToken": session["refreshToken"], "organisationId": membership["organisationId"]});
+        text(&self.post("", "/auth/refresh", &body)["accessToken"])
+    }
+
+    /// A key with all scopes that a key can have.
+    fn api_key(&self) -> Value {
+        let scopes = ["door", "orders", "money", "reports", "sales", "post", "audit", "privacy", "buyers"];
+        let end = format!("{:.0}", jiff::Timestamp::now() + jiff::SignedDuration::from_hours(24));
+        self.post(&self.ctl_token(&[]), "/api-keys", &json!({"name": "Shop", "scopes": scopes, "expiresAt": end}))
+    }
+
+    /// The answer to a call, and as a body the token of the link below `path` that is mailed because of it.
+    fn mailed(&self, path: &str, call: impl FnOnce() -> Value) -> (Value, Value) {
+        let page = |at: &str| {
+            ask(self.http, &format!("GET /mailbox{at} HTTP/1.1\r\nHost: localhost"), "").replace("&#x2f;", "/")
+        };
+        let mails = || -> BTreeSet<String> {
+            let (page, is_end) = (page(""), |letter| matches!(letter, '"' | '/' | '#'));
+            page.split("\"/mailbox/").skip(1).flat_map(|rest| rest.split(is_end).next()).map(str::to_owned).collect()
+        };
+        let (before, answer) = (mails(), call());
+        let token = eventually("the mail has come", || {
+            mails().difference(&before).find_map(|id| {
+                let is_end = |letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter);
+                page(&format!("/{id}")).split(path).nth(1)?.split(is_end).next().map(str::to_owned)
+            })
+        });
+        (answer, json!({"token": token}))
+    }
+
+    fn guest(&self) -> String {
+        text(&self.post("", "/auth/guest", &Value::Null)["accessToken"])
+    }
+
+    /// The token of the demo's organiser, or with `--admin` of an operator.
+    fn ctl_token(&self, more: &[&str]) -> String {
+        let args = [&["ctl", "token", "--nodes", &self.node], more].concat();
+        let output = vestibule(&args).output().expect("the binary runs");
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        String::from_utf8_lossy(&output.stdout).trim().to_owned()
+    }
+
+    fn post(&self, token: &str, path: &str, body: &Value) -> Value {
+        self.call(token, "POST", path, body)
+    }
+
+    /// A call below `/api/v1` that must succeed, if need be after a 503. An empty token is none.
+    fn call(&self, token: &str, method: &str, path: &str, body: &Value) -> Value {
+        static KEYS: AtomicU32 = AtomicU32::new(0);
+        let key = KEYS.fetch_add(1, Ordering::Relaxed);
+        let token = if token.is_empty() { String::new() } else { format!("\r\nAuthorization: Bearer {token}") };
+        let head = format!(
+            "{method} /api/v1{path} HTTP/1.1\r\nContent-Type: application/json\r\nIdempotency-Key: {key}{token}"
+        );
+        let body = if body.is_null() { String::new() } else { body.to_string() };
+        let answer = eventually("the demo answers", || {
+            Some(ask(self.http, &head, &body)).filter(|answer| !answer.starts_with("HTTP/1.1 503"))
+        });
+        assert!(answer.starts_with("HTTP/1.1 20"), "{method} {path}: {answer}");
+        answer.split_once("\r\n\r\n").and_then(|(_, body)| serde_json::from_str(body).ok()).unwrap_or_default()
+    }
+}
